@@ -9202,7 +9202,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "protect": {
       type: "boolean",
       default: false,
-      description: "Whether it should survive the loss of its worker. It becomes a singleton, each VOLUME of its image gets a volume, and all of its volumes are replicated to another worker every minute.",
+      description: "Whether it should survive the loss of its worker. It becomes a singleton, each VOLUME of its image gets a volume, and all of its volumes are replicated to another worker every five seconds.",
     },
     "sshKey": {
       type: "string",
@@ -9405,7 +9405,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "protect": {
       type: "boolean",
-      description: "Whether it should survive the loss of its worker. It becomes a singleton, each VOLUME of its image gets a volume, and all of its volumes are replicated to another worker every minute.",
+      description: "Whether it should survive the loss of its worker. It becomes a singleton, each VOLUME of its image gets a volume, and all of its volumes are replicated to another worker every five seconds.",
     },
     "sshKey": {
       type: "string",
@@ -9541,9 +9541,9 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "replicateEverySeconds": {
       type: "integer",
-      minimum: 10,
+      minimum: 5,
       maximum: 604800,
-      description: "The time between replications, from 10 seconds. Default: 15 minutes. In seconds.",
+      description: "The time between replications, from 5 seconds. Default: 15 minutes. In seconds.",
     },
     "replicateEveryMinutes": {
       type: "integer",
@@ -9571,9 +9571,9 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "replicateEverySeconds": {
       type: "integer",
-      minimum: 10,
+      minimum: 5,
       maximum: 604800,
-      description: "The time between replications, from 10 seconds. Default: 15 minutes. In seconds.",
+      description: "The time between replications, from 5 seconds. Default: 15 minutes. In seconds.",
     },
     "replicateEveryMinutes": {
       type: "integer",

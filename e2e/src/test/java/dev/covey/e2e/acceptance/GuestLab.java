@@ -137,12 +137,12 @@ public final class GuestLab {
         host.run("pid=$(cat /var/lib/covey/run/ready); kill -STOP $pid; sleep 12; kill -CONT $pid");
     }
 
-    /** Starts a snapshot of a volume on the master, and runs a script once its guard waits. */
+    /** Starts a snapshot of a volume on the master, and runs a script once its guard waits or a "sleep 100" runs. */
     public void duringFreeze(String volume, String script) {
         String watch = """
                 pid=$(cat /var/lib/covey/run/ready); echo watching
                 for _ in $(seq 6000); do
-                    pgrep -f '^timeout -s KILL . sh -c read' && break
+                    pgrep -f '^timeout -s KILL . sh -c read|^sleep 100$' && break
                     sleep 0.01
                 done
                 %s

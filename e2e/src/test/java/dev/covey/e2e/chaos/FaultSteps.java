@@ -29,6 +29,7 @@ final class FaultSteps {
             ChaosStep.of("partition", StepKind.PARTITION, FaultSteps::partition, ANY),
             ChaosStep.of("full-disk", StepKind.FULL_DISK, FaultSteps::fillDisk, ANY),
             ChaosStep.of("flush-firewall", StepKind.RULES_FLUSHED, FaultSteps::flushFirewall, "w1", "w2", "singleton"),
+            ChaosStep.of("broken-engine", StepKind.EVACUATION, FaultSteps::moveToBrokenEngine, "singleton"),
             ChaosStep.of("systemd-reload", StepKind.CHANGE, FaultSteps::reloadSystemd));
 
     /** Longer than a session, a lease or an election timeout. */
@@ -151,6 +152,22 @@ final class FaultSteps {
                     done
                     """)).as("published ports without a rule").isEmpty();
         });
+    }
+
+    /** The singleton migrates to a worker that can start no container, and must return with all its data. */
+    private static void moveToBrokenEngine(StepContext step) {
+        ChaosCluster cluster = step.cluster;
+        LabHost broken = cluster.resolve("replica");
+        broken.run("""
+   runc=$(command -v runc); mv $runc $runc.good
+   printf '#!/bin/sh\\ncase " $* " in *" create "*) exit 1 ;; esac\\nexec $0.good "$@"\\n' | install /dev/stdin $runc
+   """);
+        step.attempt(() -> assertThat(cluster.machines.tried(
+                        cluster.master(),
+                        "instance migrate %s %s".formatted(SingletonWorkload.INSTANCE, broken.name())))
+                .contains("could not start it"));
+        broken.run("runc=$(command -v runc); mv $runc.good $runc; sync -f /");
+        step.attempt(() -> assertThat(cluster.resolve("singleton")).isEqualTo(step.target()));
     }
 
     /** Many package upgrades do this. It must change nothing. */

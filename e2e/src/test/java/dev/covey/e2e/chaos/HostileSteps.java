@@ -13,7 +13,8 @@ final class HostileSteps {
     static final List<ChaosStep> ALL = List.of(
             ChaosStep.of("hostile-container", StepKind.HOSTILE, HostileSteps::container, "w1", "w2"),
             ChaosStep.of("hostile-user", StepKind.HOSTILE, HostileSteps::user, TrafficWorkload.VPN_SERVER),
-            ChaosStep.of("hung-program", StepKind.HOSTILE, HostileSteps::hangNft, "w1", "w2"));
+            ChaosStep.of("hung-program", StepKind.HOSTILE, HostileSteps::hangNft, "w1", "w2"),
+            ChaosStep.of("failing-program", StepKind.HOSTILE, HostileSteps::failFreeze, "singleton"));
 
     private HostileSteps() {}
 
@@ -101,5 +102,22 @@ final class HostileSteps {
             assertThat(node.run("pgrep -fx 'sleep 4321' || :")).isEmpty();
             assertThat(step.cluster.api("nodes/" + node.name()).toString()).doesNotContain("nft");
         });
+    }
+
+    /** The singleton must go on writing while its replications fail. */
+    private static void failFreeze(StepContext step) {
+        LabHost node = step.target();
+        String volume = "volumes/" + SingletonWorkload.VOLUME;
+        node.run(
+                "printf '#!/bin/sh\\n/usr/sbin/fsfreeze \"$@\"; [ $1 = --unfreeze ]\\n' | install /dev/stdin /usr/local/sbin/fsfreeze");
+        step.attempt(() -> step.cluster.await(
+                "the volume names the program",
+                () -> assertThat(step.cluster.api(volume).at("/status/why").asString())
+                        .contains("fsfreeze")));
+        node.run("rm /usr/local/sbin/fsfreeze && sync /usr/local/sbin");
+        step.cluster.await(
+                "it is replicated again",
+                () -> assertThat(step.cluster.api(volume).at("/status/why").asString())
+                        .isEmpty());
     }
 }

@@ -24,6 +24,7 @@ import dev.covey.agent.guests.instances.MachineConsoles;
 import dev.covey.agent.guests.instances.RangeCheck;
 import dev.covey.agent.guests.instances.RestartRequests;
 import dev.covey.agent.guests.instances.RunRecords;
+import dev.covey.agent.guests.instances.StandbyImages;
 import dev.covey.agent.guests.instances.UnassignedGrace;
 import dev.covey.agent.guests.migration.MigrationEngine;
 import dev.covey.agent.guests.migration.MigrationReceiver;
@@ -77,6 +78,7 @@ import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
 import dev.covey.runtime.process.JavaCommand;
 import dev.covey.runtime.task.CloseStack;
+import dev.covey.runtime.task.Deadline;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.Capacity;
@@ -93,6 +95,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -110,6 +113,7 @@ public final class GuestComponent implements AgentProduct {
     private static final Duration LAST_REPLICATION = Duration.ofMinutes(2);
 
     private static final Duration LAST_REPORT = Duration.ofSeconds(3);
+    private static final Duration ENGINE_CHECK = Duration.ofSeconds(30);
 
     private final NodeContext context;
     private final DesiredState desired;
@@ -139,8 +143,12 @@ public final class GuestComponent implements AgentProduct {
         BootClock boot = new BootClock(Path.of("/proc/uptime"));
         leases = new SingletonLeases(
                 boot,
-                ProcessWatchdog.of(context.node().nodeId(), context.directory().root(), boot,
-                        JavaCommand.of(LeaseStandIn.class, context.directory().root().toString())));
+                ProcessWatchdog.of(
+                        context.node().nodeId(),
+                        context.directory().root(),
+                        boot,
+                        JavaCommand.of(
+                                LeaseStandIn.class, context.directory().root().toString())));
         tunnels = GuestEngines.tunnels(context.directory(), context.node(), host, context.ids());
         engines = GuestEngines.of(
                 context.directory(), context.node(), host, context.clock(), context.ids(), context.tasks());
@@ -191,6 +199,29 @@ public final class GuestComponent implements AgentProduct {
                 .setArchitecture(DockerEngine.ARCHITECTURE)
                 .setTunnelKey(tunnels.key());
         engines.qemu().capacity().ifPresent(capacity::setMachines);
+    }
+
+    @Override
+    public List<String> working() {
+        CompletableFuture<Boolean> answers = new CompletableFuture<>();
+        context.tasks().executeHeavy(() -> answers.complete(containerEngineAnswers()));
+        boolean containers;
+        try (var _ = new Deadline(ENGINE_CHECK, () -> answers.complete(false))) {
+            containers = answers.join();
+        }
+        return Stream.concat(
+                        Stream.of("containers").filter(_ -> containers),
+                        engines.qemu().capacity().stream().map(_ -> "virtual machines"))
+                .toList();
+    }
+
+    private boolean containerEngineAnswers() {
+        try {
+            var _ = engines.docker().containers();
+            return true;
+        } catch (InstanceException _) {
+            return false;
+        }
     }
 
     @Override
@@ -299,6 +330,10 @@ public final class GuestComponent implements AgentProduct {
         });
         reconcilers.add(loop("volumes", volumes));
         reconcilers.add(loop("transfers", stack.add(transferServer(ranges))));
+        StepLoop standby = loop(
+                "standby-images",
+                new StandbyImages(desired, engines.docker(), context.images().fetcher(NodeImageStore.User.STANDBY)));
+        desired.onChange(standby::wake);
         desired.onChange(this::wake);
         restarts.onRequested(this::wake);
         context.images().onSettled(this::wake);
@@ -309,6 +344,7 @@ public final class GuestComponent implements AgentProduct {
                         loop("disks", disks),
                         pools,
                         space,
+                        standby,
                         loop("instance-logs", engines.logs()))
                 .forEach(StepLoop::start);
     }
@@ -334,7 +370,7 @@ public final class GuestComponent implements AgentProduct {
     /** Shuts the instances down, sends their last writes to the replicas, and waits for those of others. Blocks. */
     @Override
     public List<String> shutDown() {
-        new HostShutdown(
+        List<String> unstopped = new HostShutdown(
                         desired,
                         one -> one.hasMachine() ? engines.qemu() : engines.docker(),
                         marks,
@@ -350,7 +386,7 @@ public final class GuestComponent implements AgentProduct {
         }
         List<String> failures = replicator.sendAll(LAST_REPLICATION);
         notices.finish();
-        return failures;
+        return Stream.concat(failures.stream(), unstopped.stream()).toList();
     }
 
     private boolean mastersSeeRunningInstances() {
@@ -406,6 +442,7 @@ public final class GuestComponent implements AgentProduct {
                             replicas.receive(node, request, channel);
                             wake();
                         }
+                        case REPLICA_SNAPSHOT -> replicas.receiveSnapshot(node, request, channel);
                         case REPLICA_CHECK -> replicas.check(node, request, channel);
                         case SHUTDOWN_NOTICE -> notices.receive(node, channel);
                         default -> migrations.serve(node, request, channel);

@@ -44,6 +44,7 @@ public final class NodeImageStore {
     /** A component that needs images. */
     public enum User {
         CONTAINERS,
+        STANDBY,
         MACHINES,
         VOLUMES,
         MASTER

@@ -6,6 +6,7 @@ import dev.covey.agent.guests.docker.RootCopy;
 import dev.covey.agent.guests.instances.ImageExporter;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceReconciler;
+import dev.covey.agent.guests.volumes.FirmwareVariables;
 import dev.covey.agent.guests.volumes.SnapshotMoment;
 import dev.covey.agent.guests.volumes.VolumeReconciler;
 import dev.covey.agent.guests.volumes.VolumeStore;
@@ -209,7 +210,7 @@ public record ArchiveTasks(
             List<VolumeItem> disks = assigned(source).getVolumesList();
             for (int index = 0; index < disks.size(); index++) {
                 entries.put(ArchiveFormat.disk(index), snapshot.path(disks.get(index)));
-                byte[] variables = volumes.firmwareVariables(disks.get(index));
+                byte[] variables = volumes.firmware(disks.get(index)).read();
                 if (variables.length > 0) {
                     String name = ArchiveFormat.firmwareVariables(index);
                     entries.put(name, Files.write(scratch.resolve(name), variables));
@@ -323,7 +324,7 @@ public record ArchiveTasks(
                 ArchiveFormat.write(tar, volumes.pathToOverwrite(volume));
                 name = ArchiveFormat.next(tar);
                 if (name.equals(ArchiveFormat.firmwareVariables(filled))) {
-                    volumes.saveFirmwareVariables(volume, tar.readNBytes(VolumeStore.MAX_FIRMWARE_BYTES + 1));
+                    volumes.firmware(volume).save(tar.readNBytes(FirmwareVariables.MAX_BYTES + 1));
                     name = ArchiveFormat.next(tar);
                 }
             }

@@ -219,6 +219,14 @@ public final class ChangeTracker {
                 });
     }
 
+    /** Returns whether it is certain that the disk still has the content of the only version that it follows. */
+    public synchronized boolean isUnchanged() throws IOException {
+        collect();
+        return versions.size() == 1
+                && versions.values().stream()
+                        .allMatch(cursor -> cursors.contains(cursor) && cursor.changed.bytes() == 0);
+    }
+
     /** Makes the next replication send a range, whether it has changed or not. */
     public synchronized void resend(long offset, long length) throws IOException {
         DurableFiles.delete(record);

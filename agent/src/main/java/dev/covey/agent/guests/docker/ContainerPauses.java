@@ -3,6 +3,7 @@ package dev.covey.agent.guests.docker;
 import dev.covey.agent.guests.changes.ChangeTracker;
 import dev.covey.agent.guests.watchdog.FreezeGuard;
 import dev.covey.agent.platform.host.ControlGroups;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
@@ -40,7 +41,8 @@ final class ContainerPauses {
         while (!paused.add(instance)) {
             awaitEnd(instance);
         }
-        try (FreezeGuard _ = FreezeGuard.start(List.of(), List.of(freezer.thawCommand()), tasks)) {
+        try (FreezeGuard _ =
+                FreezeGuard.start(HostPrograms.system(), List.of(), List.of(freezer.thawCommand()), tasks)) {
             try {
                 freeze(freezer);
                 work.run();

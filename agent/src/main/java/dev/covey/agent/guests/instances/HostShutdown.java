@@ -11,9 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -38,6 +40,9 @@ public record HostShutdown(
     /** For the instances of one boot order. Those that hang must not take the time of the database that follows. */
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
+    /** An instance that asks for more is killed then, so that its volumes are closed before their last replication. */
+    private static final int MAX_SHUTDOWN_SECONDS = 240;
+
     private static final Logger LOG = LoggerFactory.getLogger(HostShutdown.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
@@ -54,8 +59,13 @@ public record HostShutdown(
         }
     }
 
-    /** Shuts down those without a boot order, then the others in reverse order. Blocks. */
-    public void run() {
+    /**
+     * Shuts down those without a boot order, then the others in reverse order. Blocks.
+     *
+     * @return a sentence for each instance that may still run
+     */
+    public List<String> run() {
+        Map<String, String> failures = new ConcurrentHashMap<>();
         NavigableMap<Integer, List<InstanceItem>> groups =
                 desired.withPrefix(InstanceReconciler.PREFIX).items().values().stream()
                         .map(Item::getInstance)
@@ -67,9 +77,16 @@ public record HostShutdown(
             long start = clock.nanos();
             CountDownLatch stopping = new CountDownLatch(group.size());
             for (InstanceItem one : group) {
+                failures.put(
+                        one.getId(),
+                        failure(one, "Its engine did not stop it within %d minutes.".formatted(TIMEOUT.toMinutes())));
                 tasks.executeHeavy(() -> {
                     try {
                         stop(one, start);
+                        failures.remove(one.getId());
+                    } catch (InstanceException e) {
+                        LOG.warn("cannot shut down instance {}: {}", one.getName(), e.getMessage());
+                        failures.put(one.getId(), failure(one, String.valueOf(e.getMessage())));
                     } finally {
                         stopping.countDown();
                     }
@@ -79,6 +96,11 @@ public record HostShutdown(
                 TaskRunner.pause(POLL_INTERVAL);
             }
         }
+        return failures.values().stream().sorted().toList();
+    }
+
+    private static String failure(InstanceItem instance, String why) {
+        return "Instance '%s' was not shut down. %s".formatted(instance.getName(), why);
     }
 
     private boolean hasTime(long start) {
@@ -86,26 +108,31 @@ public record HostShutdown(
     }
 
     /** A migration holds the lock until the masters have aborted it. */
-    private void stop(InstanceItem instance, long start) {
+    private void stop(InstanceItem instance, long start) throws InstanceException {
         while (!marks.tryLock(instance.getId())) {
             if (!hasTime(start)) {
-                return;
+                throw new InstanceException("A migration, or a stop that had begun earlier, did not end in time.");
             }
             TaskRunner.pause(POLL_INTERVAL);
         }
         try {
             InstanceEngine engine = engines.apply(instance);
-            if (Optional.ofNullable(engine.containers().get(instance.getId()))
-                    .filter(InstanceEngine.Container::running)
-                    .isPresent()) {
+            if (isRunning(engine, instance)) {
                 LOG.info("shutting down instance {} before this machine", instance.getName());
                 runs.shutDown(instance.getId());
-                engine.stop(instance.getId(), instance.getShutdownSeconds());
+                engine.stop(instance.getId(), Math.min(instance.getShutdownSeconds(), MAX_SHUTDOWN_SECONDS));
+                if (isRunning(engine, instance)) {
+                    throw new InstanceException("Its engine has not stopped it.");
+                }
             }
-        } catch (InstanceException e) {
-            LOG.warn("cannot shut down instance {}: {}", instance.getName(), e.getMessage());
         } finally {
             marks.unlock(instance.getId());
         }
+    }
+
+    private static boolean isRunning(InstanceEngine engine, InstanceItem instance) throws InstanceException {
+        return Optional.ofNullable(engine.containers().get(instance.getId()))
+                .filter(InstanceEngine.Container::running)
+                .isPresent();
     }
 }

@@ -150,6 +150,7 @@ public final class InstanceReconciler implements StepLoop.Step {
             report.items(source + "/trash", Map.of());
             report.items(source, Map.of());
             report.disks(source, Map.of());
+            pruneStandbyImages();
             return IDLE;
         }
         Map<String, ItemStatus> statuses = new TreeMap<>();
@@ -199,6 +200,12 @@ public final class InstanceReconciler implements StepLoop.Step {
             List<InstanceItem> neighbours,
             Optional<String> block,
             long now) {
+        // A pass over hundreds of new instances takes minutes, in which they may be deleted.
+        if (container.isEmpty() && desired.get(PREFIX + one.getId()).isEmpty()) {
+            return new LifecycleStatus.Outcome(ItemStatus.State.PREPARING, "")
+                    .of(one)
+                    .build();
+        }
         if (trashed.isBusy(one.getId())) {
             return new LifecycleStatus.Outcome(ItemStatus.State.PREPARING, "Shutting down first.")
                     .of(one)
@@ -413,10 +420,30 @@ public final class InstanceReconciler implements StepLoop.Step {
         };
     }
 
+    private Set<String> standbyImages() {
+        return engine.workload() == InstanceEngine.Workload.CONTAINERS
+                ? StandbyImages.wanted(desired).keySet()
+                : Set.of();
+    }
+
+    /** A worker without instances asks its engine only when it no longer needs an image. */
+    private void pruneStandbyImages() {
+        Set<String> digests = standbyImages();
+        try {
+            if (engine.isAvailable() && !digests.containsAll(kept.orElse(Set.of()))) {
+                engine.keepImages(digests);
+            }
+            kept = Optional.of(digests);
+        } catch (InstanceException e) {
+            LOG.warn("cannot delete unused images: {}", e.getMessage());
+        }
+    }
+
     /** Deletes an image once its last instance is gone. */
     private void pruneImages(Map<String, InstanceItem> assigned, long now) throws InstanceException {
-        Set<String> digests =
-                assigned.values().stream().map(InstanceItem::getImage).collect(Collectors.toSet());
+        Set<String> digests = Stream.concat(
+                        assigned.values().stream().map(InstanceItem::getImage), standbyImages().stream())
+                .collect(Collectors.toSet());
         if (!kept.equals(Optional.of(digests)) || now - prunedAt >= PRUNE_INTERVAL.toNanos()) {
             engine.keepImages(digests);
             prunedAt = now;

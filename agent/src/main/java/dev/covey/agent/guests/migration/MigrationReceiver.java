@@ -10,9 +10,9 @@ import dev.covey.agent.guests.volumes.BlockSync;
 import dev.covey.agent.guests.volumes.DiskFiles;
 import dev.covey.agent.guests.volumes.MirrorCheck;
 import dev.covey.agent.guests.volumes.RangeTransfer;
+import dev.covey.agent.guests.volumes.ReplicaSnapshots;
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.platform.desired.DesiredState;
-import dev.covey.model.disk.DurableFiles;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
@@ -194,16 +194,13 @@ public final class MigrationReceiver implements TransferServer.Handler {
             throw new IOException("The target expects no such snapshot.");
         }
         channel.send(TransferReply.newBuilder().setTakesChanges(true).build());
-        long bytes = BlockSync.acceptSize(channel, volume.getSize(), volume.getSize());
         if (instance.getMigration().getOntoReplicas() && !request.getSnapshot().isEmpty()) {
-            // The replica must stay valid. The snapshot begins as its copy, so only their difference is sent.
-            volumes.snapshotQuiet(volume, request.getSnapshot());
-            Path snapshot = volumes.backend(volume).snapshotPath(volume.getCopy(), request.getSnapshot());
-            BlockSync.receive(snapshot, bytes, channel);
-            DurableFiles.syncParent(snapshot);
+            new ReplicaSnapshots(volumes)
+                    .receive(volume, request.getSnapshot(), channel); // the replica must stay valid
             channel.reply("");
             return;
         }
+        long bytes = BlockSync.acceptSize(channel, volume.getSize(), volume.getSize());
         BlockSync.receive(volumes.pathToOverwrite(volume), bytes, channel);
         if (!request.getSnapshot().isEmpty()) {
             // A waiting QEMU has the disk open, but writes nothing before the last snapshot is

@@ -1,6 +1,7 @@
 package dev.covey.agent.guests.qemu;
 
 import dev.covey.agent.guests.watchdog.FreezeGuard;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.runtime.process.JavaCommand;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -26,6 +27,7 @@ public final class MachineResumer {
                 String.valueOf(machine.pid()),
                 machine.runDirectory().toString());
         return FreezeGuard.start(
+                HostPrograms.system(),
                 List.of(),
                 List.of(resume),
                 machine.host().tasks());

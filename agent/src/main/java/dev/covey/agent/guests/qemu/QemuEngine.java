@@ -258,7 +258,7 @@ public final class QemuEngine implements InstanceEngine {
     void restoreUefiVariables(QemuMachine machine, InstanceItem instance) throws IOException {
         Optional<VolumeItem> root = uefiRoot(instance);
         if (root.isPresent() && machine.uefiVariables().length == 0) {
-            machine.uefiVariables(host.volumes().firmwareVariables(root.get()));
+            machine.uefiVariables(host.volumes().firmware(root.get()).read());
         }
     }
 

@@ -399,7 +399,7 @@ final class QemuMachine {
     void saveUefiVariables(VolumeItem root) throws IOException {
         long written = ownFile(UEFI_VARIABLES).toFile().lastModified();
         if (written != variablesSavedFrom) {
-            host.volumes().saveFirmwareVariables(root, uefiVariables());
+            host.volumes().firmware(root).save(uefiVariables());
             variablesSavedFrom = written;
         }
     }

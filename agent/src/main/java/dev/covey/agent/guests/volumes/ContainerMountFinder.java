@@ -6,12 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,7 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds the file systems of the volumes that containers have open. The worker keeps no mount of its own
- * ({@link VolumeMounts}), so the way leads through a container's process. For one thread.
+ * ({@link VolumeMounts}), so the way leads through a container's process. For one thread, except for
+ * {@link #openRecent}.
  */
 final class ContainerMountFinder {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerMountFinder.class);
@@ -29,6 +32,7 @@ final class ContainerMountFinder {
     private static final Path BLOCK_DEVICES = Path.of("/sys/block");
     private static final int MAX_ATTRIBUTE_BYTES = 4096;
     private static final int MAX_TABLE_BYTES = 4 << 20;
+    private static final Duration RECENT = Duration.ofSeconds(2);
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
 
     /** The loop devices as MAJOR:MINOR, by the last name of their files, which is unique for a copy. */
@@ -38,6 +42,7 @@ final class ContainerMountFinder {
     private final Map<String, Path> mounts = new HashMap<>();
 
     private boolean searched;
+    private OptionalLong refreshedAt = OptionalLong.empty();
 
     /** Begins a round of {@link #open}, which searches the processes once at most. */
     void refresh() {
@@ -65,6 +70,15 @@ final class ContainerMountFinder {
         }
         search();
         return openKnown(device);
+    }
+
+    /** Like {@link #open}, in rounds of its own. It may miss a container that has just started. */
+    synchronized Optional<MountedXfs> openRecent(Path disk, long now) throws IOException {
+        if (refreshedAt.isEmpty() || now - refreshedAt.getAsLong() >= RECENT.toNanos()) {
+            refreshedAt = OptionalLong.of(now);
+            refresh();
+        }
+        return open(disk);
     }
 
     private Optional<MountedXfs> openKnown(String device) {

@@ -99,4 +99,9 @@ public final class DiskReader implements Closeable {
             holes.close();
         }
     }
+
+    /** Returns whether a part of a range is in a hole. */
+    boolean hasHole(long offset, int length) throws IOException {
+        return holes.hasHole(offset, length);
+    }
 }

@@ -18,6 +18,7 @@ final class IncomingUpdate implements Closeable {
     private final DiskSink sink;
     private final Closeable file;
     private final ChangeTracker.DiskWork completion;
+    private long newBytes;
 
     IncomingUpdate(VolumeStore store, VolumeItem replica) throws IOException {
         disk = store.path(replica);
@@ -29,11 +30,38 @@ final class IncomingUpdate implements Closeable {
             file = writer;
             completion = writer::sync;
         } else {
+            boolean copiesOnWrite = store.backend(replica).hasInstantSnapshots();
             RangeStream journal = records.beginJournal();
-            sink = journal;
-            file = journal.out();
+            DiskReader present = new DiskReader(disk);
+            sink = counting(journal, present, copiesOnWrite);
+            file = () -> {
+                try (present) {
+                    journal.out().close();
+                }
+            };
             completion = journal::end;
         }
+    }
+
+    /** A pool with instant snapshots may need new blocks for any write, and any other pool for those into holes. */
+    private DiskSink counting(DiskSink journal, DiskReader present, boolean copiesOnWrite) {
+        return new DiskSink() {
+            @Override
+            public void write(long offset, byte[] data, int length) throws IOException {
+                newBytes += copiesOnWrite || present.hasHole(offset, length) ? length : 0;
+                journal.write(offset, data, length);
+            }
+
+            @Override
+            public void zero(long offset, long length) throws IOException {
+                journal.zero(offset, length);
+            }
+        };
+    }
+
+    /** Returns the most space that applying the journal takes in the replica's pool. */
+    long newBytes() {
+        return newBytes;
     }
 
     /** Receives a {@link BlockSync}, which must come before any ranges. The caller confirms it. */

@@ -6,6 +6,7 @@ import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.runtime.task.CloseStack;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.PoolItem;
 import dev.covey.wire.v1.ReplicaContent;
 import dev.covey.wire.v1.TransferReply;
 import dev.covey.wire.v1.TransferRequest;
@@ -14,6 +15,7 @@ import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,8 +29,12 @@ public final class ReplicaReceiver {
 
     private static final int CLAIM_POLLS = 50;
 
+    /** For the pool's own records of new blocks. */
+    private static final long POOL_MARGIN_BYTES = 16 << 20;
+
     private final DesiredState desired;
     private final VolumeStore store;
+    private final ReplicaSnapshots snapshots;
     private final LongSupplier clusterMillis;
     private final Map<String, TransferChannel> receiving = new ConcurrentHashMap<>();
 
@@ -36,6 +42,7 @@ public final class ReplicaReceiver {
     public ReplicaReceiver(DesiredState desired, VolumeStore store, LongSupplier clusterMillis) {
         this.desired = desired;
         this.store = store;
+        this.snapshots = new ReplicaSnapshots(store);
         this.clusterMillis = clusterMillis;
     }
 
@@ -72,11 +79,26 @@ public final class ReplicaReceiver {
             for (IncomingUpdate part : parts) {
                 part.complete();
             }
+            requireRoom(replicas, parts);
             apply(node, request, replicas, moment);
         } finally {
             release(replicas, channel);
         }
         channel.reply("");
+    }
+
+    /** An update that a full pool stops halfway would leave neither the old data nor the new. */
+    private void requireRoom(List<VolumeItem> replicas, List<IncomingUpdate> parts) throws IOException {
+        Map<PoolItem, Long> needed = new HashMap<>();
+        for (int i = 0; i < replicas.size(); i++) {
+            VolumeItem replica = replicas.get(i);
+            long bytes = needed.merge(replica.getPool(), parts.get(i).newBytes(), Long::sum);
+            if (bytes > 0 && store.backend(replica).space().freeBytes() < bytes + POOL_MARGIN_BYTES) {
+                throw new IOException(
+                        "The replica's pool lacks the %d MiB for the changes, so the replica keeps its earlier data. Free space there."
+                                .formatted(Math.ceilDiv(bytes + POOL_MARGIN_BYTES, 1 << 20)));
+            }
+        }
     }
 
     /** The cluster time of an update's data in milliseconds, and its version if the sender tracks changes. */
@@ -91,8 +113,8 @@ public final class ReplicaReceiver {
                     throw new IOException("The replica has been replaced.");
                 }
             }
-            store.saveFirmwareVariables(
-                    replicas.getFirst(), request.getFirmwareVariables().toByteArray());
+            store.firmware(replicas.getFirst())
+                    .save(request.getFirmwareVariables().toByteArray());
             store.applyUpdate(replicas, Math.max(1, moment.millis()));
             for (VolumeItem replica : replicas) {
                 if (moment.version().isPresent()) {
@@ -110,12 +132,28 @@ public final class ReplicaReceiver {
         MirrorCheck.serve(store.path(replica), channel);
     }
 
+    /**
+     * Receives a snapshot from the {@link SnapshotReplicator} of the worker with this id, beside any updates. Blocks.
+     */
+    public void receiveSnapshot(String node, TransferRequest request, TransferChannel channel) throws IOException {
+        VolumeItem replica = replicaFrom(node, request.getSubject());
+        if (!snapshots.lacking(replica).contains(request.getSnapshot())) {
+            throw new IOException("The other worker expects no such snapshot.");
+        }
+        snapshots.requireRoom(replica);
+        channel.reply("");
+        channel.readTimeout(VolumeReplicator.STALL_TIMEOUT);
+        snapshots.receive(replica, request.getSnapshot(), channel);
+        channel.reply("");
+    }
+
     private ReplicaContent content(VolumeItem replica) throws IOException {
         try (DiskReader disk = new DiskReader(store.path(replica))) {
             return ReplicaContent.newBuilder()
                     .setSize(replica.getSize())
                     .setVersion(store.changes(replica).version().orElse(""))
                     .setBlank(disk.nextData(0) == Long.MAX_VALUE)
+                    .addAllLackingSnapshots(snapshots.lacking(replica))
                     .build();
         }
     }
@@ -127,7 +165,7 @@ public final class ReplicaReceiver {
                 .anyMatch(volume -> volume.getCopy().equals(replica.getCopy()));
     }
 
-    /** Waits for the end of a guest that has left this copy behind, and deletes the snapshots that went with it. */
+    /** Waits for the end of a guest that has left this copy behind, and deletes the snapshots that the volume lacks. */
     private void retire(VolumeItem replica) throws IOException {
         for (int seconds = 0; store.isOpen(replica); seconds++) {
             if (seconds == CLOSE_TIMEOUT_SECONDS) {
@@ -135,9 +173,7 @@ public final class ReplicaReceiver {
             }
             TaskRunner.pause(Duration.ofSeconds(1));
         }
-        for (String id : store.backend(replica).snapshots(replica.getCopy())) {
-            store.backend(replica).deleteSnapshot(replica.getCopy(), id);
-        }
+        snapshots.deleteOthers(replica);
     }
 
     private void claim(VolumeItem replica, TransferChannel channel) throws IOException {

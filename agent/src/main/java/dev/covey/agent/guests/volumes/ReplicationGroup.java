@@ -6,6 +6,7 @@ import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.TransferEndpoint;
 import dev.covey.wire.v1.VolumeItem;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -78,6 +79,19 @@ public record ReplicationGroup(List<VolumeItem> volumes) {
     /** Returns the names of the volumes' copies on this worker. */
     public List<String> copies() {
         return volumes.stream().map(VolumeItem::getCopy).toList();
+    }
+
+    /** Returns whether nothing was written to the volumes since their last replication. It runs no program. */
+    boolean isUnchanged(VolumeStore store, long now) throws IOException {
+        for (VolumeItem volume : volumes) {
+            if (store.changes(volume).isUnchanged()) {
+                store.flush(volume, now);
+            }
+            if (!store.changes(volume).isUnchanged()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     List<String> ids() {

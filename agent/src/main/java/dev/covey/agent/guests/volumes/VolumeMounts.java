@@ -3,10 +3,12 @@ package dev.covey.agent.guests.volumes;
 import dev.covey.agent.guests.changes.ChangeTracker;
 import dev.covey.agent.guests.changes.LoopWrites;
 import dev.covey.agent.guests.watchdog.FreezeGuard;
+import dev.covey.agent.platform.host.FileStatus;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.IdMappedMount;
-import dev.covey.agent.platform.host.KernelFiles;
+import dev.covey.agent.platform.host.LoopDevices;
 import dev.covey.agent.platform.host.MountedXfs;
+import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
@@ -17,6 +19,7 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -43,12 +46,14 @@ public final class VolumeMounts implements VolumeUser {
     /** Where {@code sb_fname} is in the superblock of XFS. */
     private static final int LABEL_OFFSET = 108;
 
-    private static final int MAX_DEVICE_NUMBER_BYTES = 32;
+    /** A failed unmount would keep the volume open after its container has ended. */
+    private static final int UNMOUNT_ATTEMPTS = 3;
 
     private final VolumeStore store;
     private final HostPrograms programs;
     private final TaskRunner tasks;
     private final LoopWrites writes;
+    private final ContainerMountFinder containers = new ContainerMountFinder();
 
     /** Runs while volumes are mounted. */
     @FunctionalInterface
@@ -74,11 +79,14 @@ public final class VolumeMounts implements VolumeUser {
     /** Thaws and unmounts what an agent that died has left. */
     public void recover() {
         for (File directory :
-                Objects.requireNonNullElse(store.mountPoints().toFile().listFiles(), new File[0])) {
+                Objects.requireNonNullElse(store.mountPoints().toFile().listFiles(File::isDirectory), new File[0])) {
             try {
-                if (programs.tryRun(onHost("mountpoint", "-q", directory.getPath()))) {
-                    programs.tryRun(onHost("fsfreeze", "--unfreeze", directory.getPath()));
-                    programs.output(onHost("umount", directory.getPath()));
+                if (isMounted(directory.toPath())) {
+                    try {
+                        var _ = thaw(directory.toPath());
+                    } finally {
+                        unmount(directory.toPath());
+                    }
                 }
             } catch (IOException e) {
                 LOG.warn("cannot unmount {}: {}", directory, e.getMessage());
@@ -89,7 +97,7 @@ public final class VolumeMounts implements VolumeUser {
     /** Mounts volumes and grows their file systems to the volumes' sizes, for the time of a task. */
     public void whileMounted(List<VolumeItem> volumes, MountedWork work) throws IOException {
         try (VolumeStore.Locks _ = store.lock(volumes)) {
-            mountNext(volumes, work);
+            mountNext(volumes, true, work);
         }
     }
 
@@ -104,14 +112,12 @@ public final class VolumeMounts implements VolumeUser {
         });
     }
 
-    private void mountNext(List<VolumeItem> volumes, MountedWork work) throws IOException {
+    private void mountNext(List<VolumeItem> volumes, boolean resizes, MountedWork work) throws IOException {
         if (volumes.isEmpty()) {
             work.run();
             return;
         }
         VolumeItem volume = volumes.getFirst();
-        String directory = mountPoint(volume).toString();
-
         if (isNew(volume)) {
             format(volume, "");
         }
@@ -119,26 +125,65 @@ public final class VolumeMounts implements VolumeUser {
         if (log.isEmpty()) {
             store.changes(volume).forget();
         }
-        String device = mountLogged(volume, log);
         try {
-            programs.output("losetup", "--set-capacity", device);
-            if (VolumeStore.isShared(volume)) {
-                programs.output("losetup", "--direct-io=on", device);
+            String device = mountLogged(volume, log);
+            if (resizes) {
+                resize(volume, device);
             }
-            programs.output(onHost("xfs_growfs", "-d", directory));
-            limit(volume, directory, device);
-            mountNext(volumes.subList(1, volumes.size()), work);
+            mountNext(volumes.subList(1, volumes.size()), resizes, work);
         } finally {
-            programs.output(onHost("umount", directory));
+            unmount(mountPoint(volume));
         }
     }
 
+    private void resize(VolumeItem volume, String device) throws IOException {
+        programs.output("losetup", "--set-capacity", device);
+        if (VolumeStore.isShared(volume)) {
+            programs.output("losetup", "--direct-io=on", device);
+        }
+        programs.output(onHost("xfs_growfs", "-d", mountPoint(volume).toString()));
+        limit(volume);
+    }
+
+    private void unmount(Path directory) throws IOException {
+        String said = "";
+        for (int attempts = 0; isMounted(directory); attempts++) {
+            if (attempts == UNMOUNT_ATTEMPTS) {
+                throw new IOException(
+                        "%s is still mounted. %s".formatted(directory, said).strip());
+            }
+            try {
+                programs.output(onHost("umount", directory.toString()));
+            } catch (IOException e) {
+                said = TaskException.reason(e);
+            }
+        }
+    }
+
+    private static boolean isMounted(Path directory) throws IOException {
+        Path seen = asOnHost(directory);
+        String parent = FileStatus.of(Objects.requireNonNull(seen.getParent())).device();
+        try {
+            return !FileStatus.of(seen).device().equals(parent);
+        } catch (IOException _) {
+            return true; // a file system that has shut down after an error answers nothing
+        }
+    }
+
+    /** Returns the path at which this process sees a mount point of the host. */
+    private static Path asOnHost(Path directory) throws IOException {
+        Path parent = Objects.requireNonNull(directory.getParent()).toRealPath();
+        return Path.of((isConfined() ? "/proc/1/root" : "") + parent).resolve(directory.getFileName());
+    }
+
+    private static MountedXfs open(Path directory) throws IOException {
+        Path seen = asOnHost(directory);
+        return new MountedXfs(seen, FileStatus.of(seen).device());
+    }
+
     /** A new mount has no limit, and a file system that has grown has a higher one. */
-    private void limit(VolumeItem volume, String directory, String device) {
-        Path numbers = Path.of("/sys/block", device.substring("/dev/".length()), "dev");
-        Path root = Path.of((isConfined() ? "/proc/1/root" : "") + directory);
-        try (MountedXfs files = new MountedXfs(
-                root, KernelFiles.read(numbers, MAX_DEVICE_NUMBER_BYTES).strip())) {
+    private void limit(VolumeItem volume) {
+        try (MountedXfs files = open(mountPoint(volume))) {
             files.limit(
                     store.space().limits().getOrDefault(volume.getCopy(), VolumeSpaceMonitor.assignedLimit(volume)));
             files.space().ifPresent(space -> store.space().atMount().put(volume.getCopy(), space));
@@ -155,15 +200,10 @@ public final class VolumeMounts implements VolumeUser {
                 tracker.opened(log.get());
             }
             mount(volume);
-            try {
-                String device =
-                        loopDevice(volume).orElseThrow(() -> new IOException("The volume's loop device is missing."));
-                log.ifPresent(opened -> opened.narrowTo(device));
-                return device;
-            } catch (IOException e) {
-                programs.tryRun(onHost("umount", mountPoint(volume).toString()));
-                throw e;
-            }
+            String device =
+                    loopDevice(volume).orElseThrow(() -> new IOException("The volume's loop device is missing."));
+            log.ifPresent(opened -> opened.narrowTo(device));
+            return device;
         }
     }
 
@@ -196,7 +236,7 @@ public final class VolumeMounts implements VolumeUser {
                 tar().extract(directory, archive);
                 programs.output(onHost("xfs_io", "-c", "syncfs", "-c", "label -c", directory));
             } finally {
-                programs.output(onHost("umount", directory));
+                unmount(mountPoint(volume));
             }
             if (isNew(volume)) {
                 throw new IOException("Cannot mark volume '%s' as filled.".formatted(volume.getName()));
@@ -239,6 +279,9 @@ public final class VolumeMounts implements VolumeUser {
                 "loop,nouuid,nodev,discard",
                 store.path(volume).toString(),
                 mountPoint(volume).toString()));
+        if (!isMounted(mountPoint(volume))) {
+            throw new IOException("mount has not mounted volume '%s'.".formatted(volume.getName()));
+        }
     }
 
     /** Returns whether no container has had the volume yet. Throws if it holds something other than XFS. */
@@ -273,23 +316,23 @@ public final class VolumeMounts implements VolumeUser {
     }
 
     private Optional<String> loopDevice(VolumeItem volume) throws IOException {
-        return programs.output(
-                        "losetup",
-                        "--list",
-                        "--noheadings",
-                        "--output=NAME",
-                        "--associated",
-                        store.path(volume).toString())
-                .lines()
-                .map(String::strip)
-                .filter(line -> line.startsWith("/dev/"))
-                .findFirst();
+        return LoopDevices.of(store.path(volume));
     }
 
     @Override
     public boolean hasOpen(VolumeItem volume) throws IOException {
         return Files.exists(store.mountPoint(volume.getId()))
                 && loopDevice(volume).isPresent();
+    }
+
+    @Override
+    public void flush(VolumeItem volume, long now) throws IOException {
+        Optional<MountedXfs> open = containers.openRecent(store.path(volume), now);
+        if (open.isPresent()) {
+            try (MountedXfs files = open.get()) {
+                files.sync();
+            }
+        }
     }
 
     @Override
@@ -317,11 +360,12 @@ public final class VolumeMounts implements VolumeUser {
 
     /** A freeze writes out the page cache while it blocks the guest, so the rounds before it empty the cache. */
     private void afterRounds(List<VolumeItem> volumes, WritePause.Round round, MountedWork freeze) throws IOException {
-        whileMounted(volumes, () -> {
+        mountNext(volumes, false, () -> {
             WritePause.Round.converge(() -> {
                 for (VolumeItem volume : volumes) {
-                    programs.output(
-                            onHost("sync", "--file-system", mountPoint(volume).toString()));
+                    try (MountedXfs files = open(mountPoint(volume))) {
+                        files.sync();
+                    }
                 }
                 return round.copy();
             });
@@ -329,14 +373,42 @@ public final class VolumeMounts implements VolumeUser {
         });
     }
 
+    /** The kernel's answer to the thaw proves both that the volume was frozen, and that it no longer is. */
     private void whileFrozen(List<VolumeItem> volumes, MountedWork work) throws IOException {
-        List<List<String>> thaw = fsfreeze("--unfreeze", volumes);
-        try (FreezeGuard _ = FreezeGuard.start(fsfreeze("--freeze", volumes), thaw, tasks)) {
+        List<String> unfrozen = new ArrayList<>();
+        try (FreezeGuard guard =
+                FreezeGuard.start(programs, fsfreeze("--freeze", volumes), fsfreeze("--unfreeze", volumes), tasks)) {
             try {
                 work.run();
             } finally {
-                thaw.forEach(command -> programs.tryRun(command.toArray(String[]::new)));
+                unfrozen.addAll(thaw(volumes, guard));
             }
+        }
+        if (!unfrozen.isEmpty()) {
+            throw new IOException(
+                    "fsfreeze has not held back the writes to volume '%s'.".formatted(unfrozen.getFirst()));
+        }
+    }
+
+    /** Returns the names of the volumes that were not frozen. */
+    private List<String> thaw(List<VolumeItem> volumes, FreezeGuard guard) throws IOException {
+        List<String> unfrozen = new ArrayList<>();
+        for (VolumeItem volume : volumes) {
+            try {
+                if (!thaw(store.mountPoint(volume.getId()))) {
+                    unfrozen.add(volume.getName());
+                }
+            } catch (IOException e) {
+                guard.leaveThawing();
+                throw new IOException("Cannot thaw volume '%s': %s".formatted(volume.getName(), e.getMessage()), e);
+            }
+        }
+        return unfrozen;
+    }
+
+    private static boolean thaw(Path directory) throws IOException {
+        try (MountedXfs files = open(directory)) {
+            return files.thaw();
         }
     }
 

@@ -138,14 +138,14 @@ public final class VolumeReconciler implements StepLoop.Step {
                         .formatted(files, volume.getName()));
             }
         }
-        replicator.sendDue(now);
+        Duration next = replicator.sendDue(now, POLL_INTERVAL);
         report.warnings(PREFIX, warnings);
         report.items(
                 PREFIX,
                 section.items().values().stream()
                         .filter(Item::hasVolume)
                         .collect(Collectors.toMap(Item::getKey, item -> status(item, now))));
-        return history.known().isEmpty() ? IDLE : POLL_INTERVAL;
+        return history.known().isEmpty() ? IDLE : next;
     }
 
     private void reconcile(VolumeItem volume, long now) {
@@ -295,7 +295,8 @@ public final class VolumeReconciler implements StepLoop.Step {
         }
         if (!volume.getPrimaryNode().isEmpty()) {
             status.setReplicatedMillis(store.records(volume.getCopy()).dataMillis())
-                    .setRecentStart(start.at(now));
+                    .setRecentStart(start.at(now))
+                    .addAllSnapshots(snapshotsOf(volume));
         }
         Optional.ofNullable(store.space().usage().get(volume.getCopy())).ifPresent(usage -> usage.addTo(status));
         DiskSpace pool = store.space().pools().getOrDefault(volume.getPool(), new DiskSpace(0, 0));
@@ -306,6 +307,15 @@ public final class VolumeReconciler implements StepLoop.Step {
                 .setVerifiedMillis(replicator.verifiedMillis(volume))
                 .setOpen(mayBeOpen(volume))
                 .build();
+    }
+
+    private List<String> snapshotsOf(VolumeItem replica) {
+        try {
+            return new ReplicaSnapshots(store).present(replica);
+        } catch (IOException e) {
+            LOG.debug("cannot list the snapshots of the replica of {}", replica.getName(), e);
+            return List.of();
+        }
     }
 
     /** The masters need to know only when another worker could take the volume. */

@@ -11,6 +11,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.runtime.task.CloseStack;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
+import dev.covey.wire.v1.ReplicaContent;
 import dev.covey.wire.v1.TransferEndpoint;
 import dev.covey.wire.v1.TransferRequest;
 import dev.covey.wire.v1.VolumeItem;
@@ -19,12 +20,14 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +48,20 @@ public final class VolumeReplicator {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
+    /**
+     * How often a replica that lacks nothing is told so. The masters go by its date, and the lowest limit on data loss
+     * above zero is a minute.
+     */
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(30);
+
+    private static final Duration LONGEST_REST = Duration.ofMinutes(1);
+
+    /** Groups that are due within this time start together. */
+    private static final Duration TOLERANCE = Duration.ofMillis(250);
+
+    /** How long the kernel may take to close the volumes of a container that has ended. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
+
     /** With {@link #SCRUB_BYTES}, a worker checks about 500 GiB a day. */
     private static final Duration SCRUB_INTERVAL = Duration.ofSeconds(5);
 
@@ -59,7 +76,11 @@ public final class VolumeReplicator {
     private final Clock clock;
     private final TaskRunner tasks;
     private final ReplicaScrubber scrubber;
+    private final SnapshotReplicator snapshots;
     private final Map<Schedule, Long> due = new ConcurrentHashMap<>();
+    /** When the last successful replication began. */
+    private final Map<Schedule, Long> sentAt = new ConcurrentHashMap<>();
+
     private final Map<Schedule, Failure> failures = new ConcurrentHashMap<>();
 
     /** The ids of the volumes that are being sent. */
@@ -95,22 +116,24 @@ public final class VolumeReplicator {
         this.connector = connector;
         this.clock = clock;
         this.tasks = tasks;
+        this.snapshots = new SnapshotReplicator(store, connector, clock, tasks::executeHeavy);
         this.scrubber = new ReplicaScrubber(store, connector, clock);
         this.scrubDue = clock.nanos() + FIRST_SCRUB_DELAY.toNanos();
     }
 
-    /** Starts the replications that are due. */
-    void sendDue(long now) {
+    /** Starts the replications that are due, and returns the time until the next one is, or at most {@code longest}. */
+    Duration sendDue(long now, Duration longest) {
         List<ReplicationGroup> groups = readyGroups();
         Set<Schedule> schedules = groups.stream().map(Schedule::of).collect(Collectors.toSet());
         due.keySet().retainAll(schedules);
         failures.keySet().retainAll(schedules);
+        sentAt.keySet().retainAll(schedules);
         for (ReplicationGroup group : groups) {
-            if (now - due.computeIfAbsent(Schedule.of(group), _ -> now + FIRST_DELAY.toNanos()) >= 0
+            if (due.computeIfAbsent(Schedule.of(group), _ -> now + FIRST_DELAY.toNanos()) - now <= TOLERANCE.toNanos()
                     && tryClaim(group)) {
                 tasks.executeHeavy(() -> {
                     try (Claim claim = new Claim(group)) {
-                        claim.send();
+                        claim.sendIfNeeded();
                     } catch (IOException e) {
                         LOG.warn("cannot replicate the volumes {}: {}", group.names(), e.toString());
                     }
@@ -121,6 +144,10 @@ public final class VolumeReplicator {
             scrubDue = now + SCRUB_INTERVAL.toNanos();
             scrubNext(groups);
         }
+        return due.values().stream()
+                .map(at -> Duration.ofNanos(at - now))
+                .filter(left -> left.compareTo(TOLERANCE) > 0)
+                .reduce(longest, BinaryOperator.minBy(Comparator.naturalOrder()));
     }
 
     private void scrubNext(List<ReplicationGroup> groups) {
@@ -197,7 +224,11 @@ public final class VolumeReplicator {
             behind.put(group, "It took more than %d s.".formatted(timeout.toSeconds()));
             tasks.executeHeavy(() -> {
                 try (Claim claim = claim(group)) {
+                    boolean closed = awaitClosed(group, Collections.min(List.of(CLOSE_TIMEOUT, timeout.dividedBy(4))));
                     claim.send();
+                    if (!closed) {
+                        throw new IOException("An instance was still using them.");
+                    }
                     behind.remove(group);
                 } catch (IOException | ProblemException e) {
                     LOG.warn("cannot replicate the volumes {}: {}", group.names(), e.toString());
@@ -217,12 +248,26 @@ public final class VolumeReplicator {
                 .toList();
     }
 
+    private boolean awaitClosed(ReplicationGroup group, Duration timeout) throws IOException {
+        long start = clock.nanos();
+        for (VolumeItem volume : group.volumes()) {
+            while (store.isOpen(volume)) {
+                if (clock.since(start).compareTo(timeout) >= 0) {
+                    return false;
+                }
+                TaskRunner.pause(POLL_INTERVAL);
+            }
+        }
+        return true;
+    }
+
     /** Returns why the last replication of a volume's group failed, or what the scrub has found; else empty. */
     String failure(VolumeItem volume) {
         return failures.entrySet().stream()
                 .filter(each -> each.getKey().copies().contains(volume.getCopy()))
                 .map(each -> each.getValue().why())
                 .findFirst()
+                .or(() -> snapshots.failure(volume).filter(_ -> volume.hasReplication()))
                 .orElseGet(() ->
                         volume.hasReplication() ? scrubber.progress(volume).warning() : "");
     }
@@ -266,18 +311,48 @@ public final class VolumeReplicator {
         private final Schedule schedule;
         private boolean accepted;
 
+        /** What the receiver has said of its replicas before the last update. */
+        private List<ReplicaContent> replicas = List.of();
+
         private Claim(ReplicationGroup group) {
             this.group = group;
             this.schedule = Schedule.of(group);
         }
 
         private void send() throws IOException {
-            send(connector, store.pauseOf(group.volumes()), (_, _) -> {});
+            send(store.pauseOf(group.volumes()));
+        }
+
+        private void send(WritePause pause) throws IOException {
+            send(connector, pause, (_, _) -> {});
+            for (int i = 0; i < Math.min(replicas.size(), group.volumes().size()); i++) {
+                snapshots.sendSoon(group.volumes().get(i), replicas.get(i).getLackingSnapshotsList());
+            }
+        }
+
+        /** A guest that has written nothing is not paused, and its replicas only get a new date now and then. */
+        private void sendIfNeeded() throws IOException {
+            long now = clock.nanos();
+            Long last = sentAt.get(schedule);
+            due.put(schedule, now + group.interval().toNanos());
+            if (last == null || failures.containsKey(schedule) || !group.isUnchanged(store, now)) {
+                send();
+            } else if (now - last + group.interval().toNanos() > IDLE_INTERVAL.toNanos()) {
+                send(this::pauseIfChanged);
+            }
+        }
+
+        /** Without a pause, the update has no data. What the guest writes from now on stays for the next one. */
+        private void pauseIfChanged(WritePause.Round round) throws IOException {
+            if (!group.isUnchanged(store, clock.nanos())) {
+                store.pauseOf(group.volumes()).around(round);
+            }
         }
 
         /** Updates the replicas, and returns the bytes of data that it has sent. Blocks. */
         public long send(Connector through, WritePause pause, BlockSync.Progress progress) throws IOException {
-            due.put(schedule, clock.nanos() + group.interval().toNanos());
+            long began = clock.nanos();
+            due.put(schedule, began + group.interval().toNanos());
             accepted = false;
             try {
                 long sent;
@@ -285,8 +360,10 @@ public final class VolumeReplicator {
                     sent = sendChanges(through, pause, progress);
                 } catch (UnknownChangesException e) {
                     sent = sendSnapshots(through, progress);
+                    restAfterComparison(began);
                 }
                 failures.remove(schedule);
+                sentAt.put(schedule, began);
                 return sent;
             } catch (IOException e) {
                 failures.put(schedule, new Failure("Replication failed. " + TaskException.reason(e), accepted));
@@ -304,6 +381,7 @@ public final class VolumeReplicator {
         private TransferChannel open(Connector through, TransferRequest.Builder request) throws IOException {
             TransferChannel channel = through.open(group.target(), request);
             accepted = true;
+            replicas = channel.lastReply().getReplicasList();
             // A first copy can take hours, and must not show a connection error meanwhile.
             failures.computeIfPresent(schedule, (_, last) -> last.accepted() ? last : null);
             channel.readTimeout(STALL_TIMEOUT);
@@ -322,6 +400,12 @@ public final class VolumeReplicator {
                 return open.add(new OutgoingUpdate(store, volumes, channel, progress))
                         .send(cursors, pause);
             }
+        }
+
+        /** Without known changes, a replication reads all data, and the guest may wait meanwhile. */
+        private void restAfterComparison(long began) {
+            Duration rest = Collections.min(List.of(clock.since(began).multipliedBy(4), LONGEST_REST));
+            due.merge(schedule, clock.nanos() + rest.toNanos(), Math::max);
         }
 
         /** Compares entire snapshots. */
@@ -350,6 +434,7 @@ public final class VolumeReplicator {
                 .setSubject(volumes.getFirst().getId())
                 .addAllFurtherVolumes(
                         volumes.stream().skip(1).map(VolumeItem::getId).toList())
-                .setFirmwareVariables(ByteString.copyFrom(store.firmwareVariables(volumes.getFirst())));
+                .setFirmwareVariables(
+                        ByteString.copyFrom(store.firmware(volumes.getFirst()).read()));
     }
 }

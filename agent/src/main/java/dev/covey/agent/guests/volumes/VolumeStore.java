@@ -9,7 +9,6 @@ import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.disk.DurableFiles;
-import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.wire.v1.PoolItem;
@@ -19,7 +18,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -40,9 +38,6 @@ public final class VolumeStore {
 
     /** The ids of snapshots that no master knows begin with this. A new agent deletes them. */
     static final String TEMPORARY = "t";
-
-    /** The most that a virtual machine's UEFI variables may take, in bytes. */
-    public static final int MAX_FIRMWARE_BYTES = 4 << 20;
 
     private final String node;
     private final Path directory;
@@ -195,6 +190,13 @@ public final class VolumeStore {
         }
     }
 
+    /** Has the guests pass on what this worker caches of a volume. See {@link VolumeUser#flush}. */
+    void flush(VolumeItem volume, long now) throws IOException {
+        for (VolumeUser user : users) {
+            user.flush(volume, now);
+        }
+    }
+
     /** Returns the pause for the volumes of one guest, or of containers that share some. It takes their locks. */
     public WritePause pauseOf(List<VolumeItem> volumes) {
         return round -> {
@@ -227,32 +229,12 @@ public final class VolumeStore {
         return new VolumeRecords(directory.resolve("records").resolve(copy));
     }
 
-    /**
-     * Returns the UEFI variables of the virtual machine that boots from a volume; none if there is no such machine.
-     * They name its boot loader, so they go wherever the volume's data goes.
-     */
-    public byte[] firmwareVariables(VolumeItem volume) throws IOException {
-        try {
-            return SecretFile.read(firmwareFile(volume), MAX_FIRMWARE_BYTES).orElse(new byte[0]);
-        } catch (ProblemException e) {
-            throw new IOException(e.problem().message(), e);
-        }
-    }
-
-    /** Keeps UEFI variables with a volume. Empty ones change nothing. */
-    public void saveFirmwareVariables(VolumeItem volume, byte[] variables) throws IOException {
-        if (variables.length > MAX_FIRMWARE_BYTES) {
-            throw new IOException("The UEFI variables are too large.");
-        }
-        if (variables.length > 0 && !Arrays.equals(variables, firmwareVariables(volume))) {
-            DurableFiles.write(firmwareFile(volume), variables);
-        }
-    }
-
-    private Path firmwareFile(VolumeItem volume) {
-        return isShared(volume)
-                ? Path.of(path(volume) + ".uefi")
-                : records(volume.getCopy()).firmwareVariables();
+    /** Returns the UEFI variables that are kept with a volume. */
+    public FirmwareVariables firmware(VolumeItem volume) {
+        return new FirmwareVariables(
+                isShared(volume)
+                        ? Path.of(path(volume) + ".uefi")
+                        : records(volume.getCopy()).firmwareVariables());
     }
 
     /**

@@ -101,7 +101,7 @@ final class VolumeUploads {
             zeroUpTo(disk, volume, position, volume.getSize(), 0);
             sync(disk, volume, position);
         }
-        store.saveFirmwareVariables(volume, firmwareVariables);
+        store.firmware(volume).save(firmwareVariables);
         return position;
     }
 

@@ -19,6 +19,13 @@ public interface VolumeUser {
     /** Gives the {@link ChangeTracker} of an open volume a log, if it can. The caller holds the volume's lock. */
     void logWrites(VolumeItem volume) throws IOException;
 
+    /**
+     * Passes the writes that this worker caches for a volume on to its disk, if that is cheap. It needs no lock.
+     *
+     * @param now the monotonic clock, in nanoseconds
+     */
+    default void flush(VolumeItem volume, long now) throws IOException {}
+
     /** Runs the rounds of a {@link WritePause} for open volumes. The caller holds their locks. */
     void pauseWrites(List<VolumeItem> volumes, WritePause.Round round) throws IOException;
 }

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,6 +32,7 @@ public final class FreezeGuard implements Closeable {
 
     private final Process process;
     private boolean closed;
+    private boolean leavesThawing;
 
     private FreezeGuard(Process process) {
         this.process = process;
@@ -42,11 +42,13 @@ public final class FreezeGuard implements Closeable {
      * Starts a guard and returns when the guest is frozen. The guard runs the freezing commands itself, so that it
      * never thaws before they have ended.
      *
+     * @param programs finds the commands, and limits the time of those that freeze
      * @param freeze the commands that freeze; none if the caller does that next
      * @param thaw the commands that undo any part of the freeze
      * @throws IOException if the guard cannot start or a command fails; nothing stays frozen then
      */
-    public static FreezeGuard start(List<List<String>> freeze, List<List<String>> thaw, TaskRunner tasks)
+    public static FreezeGuard start(
+            HostPrograms programs, List<List<String>> freeze, List<List<String>> thaw, TaskRunner tasks)
             throws IOException {
         List<String> command = List.of(
                 "/bin/sh",
@@ -56,9 +58,7 @@ public final class FreezeGuard implements Closeable {
                 String.valueOf(MAX_SILENCE.toSeconds()),
                 join(freeze, " && "),
                 join(thaw, "; "));
-        String path = Optional.ofNullable(System.getenv("PATH"))
-                .map(own -> own + ":" + USUAL_PATH)
-                .orElse(USUAL_PATH);
+        String path = programs.path().isEmpty() ? USUAL_PATH : programs.path() + ":" + USUAL_PATH;
         FreezeGuard guard = new FreezeGuard(
                 ExternalProgram.of(DetachedCommand.of("freeze-guard", command, DetachedCommand.OUTLASTS_SHUTDOWN))
                         .variables(Map.of("PATH", path))
@@ -67,7 +67,7 @@ public final class FreezeGuard implements Closeable {
         List<String> output = new ArrayList<>();
         // Only the command that hangs is killed. The guard then thaws what is frozen already.
         try (var _ = new Deadline(
-                        HostPrograms.STORAGE_LIMIT.time(),
+                        programs.storageLimit().time(),
                         () -> guard.process.descendants().forEach(ProcessHandle::destroyForcibly));
                 var lines = guard.process.inputReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -77,7 +77,14 @@ public final class FreezeGuard implements Closeable {
                 output.add(line);
             }
         }
-        throw new IOException("Cannot freeze the instance's disks: " + String.join(" ", output));
+        throw new IOException("Cannot freeze the instance's disks: %s failed or hung. %s"
+                .formatted(
+                        freeze.stream()
+                                .findFirst()
+                                .map(words -> String.join(" ", words))
+                                .orElse("sh"),
+                        String.join(" ", output))
+                .strip());
     }
 
     private static String script() throws IOException {
@@ -98,6 +105,11 @@ public final class FreezeGuard implements Closeable {
         return command.stream()
                 .map(word -> "'" + word.replace("'", "'\\''") + "'")
                 .collect(Collectors.joining(" "));
+    }
+
+    /** Has the guard thaw when it is closed, because the agent has failed to. */
+    public void leaveThawing() {
+        leavesThawing = true;
     }
 
     private void sendHeartbeats() {
@@ -131,7 +143,7 @@ public final class FreezeGuard implements Closeable {
         }
         closed = true;
         try (OutputStream _ = process.getOutputStream()) {
-            if (!Thread.currentThread().isInterrupted()) {
+            if (!leavesThawing && !Thread.currentThread().isInterrupted()) {
                 send("done");
             }
         } catch (IOException e) {

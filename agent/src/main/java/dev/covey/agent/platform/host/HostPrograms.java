@@ -19,8 +19,9 @@ import java.util.stream.Stream;
  *
  * @param path the directories to search, in the format of {@code PATH}
  * @param limit applies to each command
+ * @param storageLimit takes its place in {@link #forStorage}
  */
-public record HostPrograms(String path, TimeLimit limit) {
+public record HostPrograms(String path, TimeLimit limit, TimeLimit storageLimit) {
 
     /** These tools take milliseconds, but several seconds on a machine that is starved or emulated. */
     private static final TimeLimit USUAL_LIMIT = TimeLimit.of(Duration.ofSeconds(30));
@@ -33,17 +34,17 @@ public record HostPrograms(String path, TimeLimit limit) {
 
     /** Gives each command 30 seconds. */
     public HostPrograms(String path) {
-        this(path, USUAL_LIMIT);
+        this(path, USUAL_LIMIT, STORAGE_LIMIT);
     }
 
     /** Returns the same programs with another time limit. */
     public HostPrograms within(TimeLimit other) {
-        return new HostPrograms(path, other);
+        return new HostPrograms(path, other, storageLimit);
     }
 
     /** Returns the same programs for work on disks and for copies, which may run for as long as they make progress. */
     public HostPrograms forStorage() {
-        return within(STORAGE_LIMIT);
+        return within(storageLimit);
     }
 
     /** Returns the programs on this process's {@code PATH}. */

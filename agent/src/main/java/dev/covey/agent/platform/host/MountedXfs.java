@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Measures and limits the space of a mounted XFS. For one thread. While it is open, the file system stays mounted.
+ * Measures, limits, syncs and thaws a mounted XFS. For one thread. While it is open, the file system stays mounted.
  *
  * <p>XFS cannot shrink, but it keeps a pool of blocks from its users, whose size can change at any time
  * (ioctl_xfs_getresblks(2)). A write beyond the limit then fails with ENOSPC, as on any full file system, whereas a
@@ -24,6 +24,8 @@ public final class MountedXfs implements Closeable {
     private static final int DATA_BLOCKS_OFFSET = 32;
     private static final int FLAGS_OFFSET = 92;
     private static final int HAS_REVERSE_MAP = 1 << 19;
+    private static final long THAW = 0xC0045878L;
+    private static final int EINVAL = 22;
     private static final int EROFS = 30;
 
     /** The most that XFS reserves by itself. */
@@ -99,6 +101,23 @@ public final class MountedXfs implements Closeable {
             if (e.errno() != EROFS) {
                 throw e;
             }
+        }
+    }
+
+    /** Writes what is only in memory to the disk. */
+    public void sync() throws IOException {
+        library.call("syncfs", descriptor);
+    }
+
+    /** Ends a freeze, and returns whether there was one. */
+    public boolean thaw() throws IOException {
+        try {
+            return library.call("ioctl", descriptor, THAW, 0) == 0;
+        } catch (LibraryCalls.CallException e) {
+            if (e.errno() != EINVAL) {
+                throw e;
+            }
+            return false;
         }
     }
 

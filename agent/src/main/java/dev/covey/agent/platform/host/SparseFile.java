@@ -12,6 +12,7 @@ public final class SparseFile implements Closeable {
     private static final int READ_WRITE = 2;
     private static final int CLOSE_ON_EXEC = 0x80000;
     private static final int SEEK_DATA = 3;
+    private static final int SEEK_HOLE = 4;
     private static final int PUNCH_HOLE_KEEP_SIZE = 3;
     private static final int SYNC_FILE_RANGE_WRITE = 2;
 
@@ -46,6 +47,11 @@ public final class SparseFile implements Closeable {
             }
             return Long.MAX_VALUE;
         }
+    }
+
+    /** Returns whether a part of a range within the file is in a hole. */
+    public boolean hasHole(long offset, long length) throws IOException {
+        return regular && library.callForLong("lseek", descriptor, offset, SEEK_HOLE) < offset + length;
     }
 
     /** Turns a range of bytes into a hole (fallocate(2)). Returns false where that is not supported. */

@@ -21,6 +21,9 @@ final class FakeInstanceEngine implements InstanceEngine, ImageFetcher, RootTras
     boolean portTaken;
     boolean updatesFail;
     int stops;
+    int stopSeconds;
+    boolean ignoresStops;
+    Runnable afterCreation = () -> {};
     Optional<InstanceItem> newer = Optional.empty();
     InstanceItem updated = InstanceItem.getDefaultInstance();
     long written;
@@ -96,6 +99,7 @@ final class FakeInstanceEngine implements InstanceEngine, ImageFetcher, RootTras
     @Override
     public void create(InstanceItem instance) {
         containers.put(instance.getId(), new Container("c", false, 0).declaring(imageVolumes));
+        afterCreation.run();
     }
 
     @Override
@@ -109,7 +113,8 @@ final class FakeInstanceEngine implements InstanceEngine, ImageFetcher, RootTras
     @Override
     public void stop(String instance, int timeoutSeconds) {
         stops++;
-        containers.put(instance, new Container("c", false, 0));
+        stopSeconds = timeoutSeconds;
+        containers.put(instance, new Container("c", ignoresStops, 0));
     }
 
     @Override

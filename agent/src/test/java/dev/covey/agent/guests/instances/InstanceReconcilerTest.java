@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class InstanceReconcilerTest extends ReconcilerFixture {
@@ -458,5 +459,40 @@ final class InstanceReconcilerTest extends ReconcilerFixture {
                 .build());
         assertThat(step()).isEqualTo("active");
         assertThat(engine.containers).containsEntry("a", old);
+    }
+
+    @Test
+    void instancesThatAreDeletedDuringAPassAreNotCreated() {
+        engine.images.add("i");
+        want(IntStream.range(0, 300)
+                .mapToObj(number -> Item.newBuilder()
+                        .setKey("instance/" + number)
+                        .setInstance(item(true).getInstance().toBuilder().setId(String.valueOf(number)))
+                        .build())
+                .toArray(Item[]::new));
+        engine.afterCreation = this::want;
+
+        step();
+
+        assertThat(engine.containers).hasSize(1);
+    }
+
+    @Test
+    void theImageOfAFailoverIsKeptReadyOnlyWhileItIsAssigned() {
+        var standby = new StandbyImages(desired, engine, engine);
+        want(Item.newBuilder()
+                .setKey("standby/a")
+                .setStandbyImage(InstanceItem.newBuilder().setImage("db"))
+                .build());
+        assertThat(standby.step(now)).as("while it is downloaded").isEqualTo(Duration.ofSeconds(1));
+        engine.delivered = true;
+        standby.step(now);
+        step();
+        assertThat(engine.images).containsExactly("db");
+
+        want();
+        step();
+
+        assertThat(engine.images).isEmpty();
     }
 }

@@ -5,17 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import dev.covey.agent.platform.host.HostPrograms;
-import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,87 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Replication of mounted volumes, between two disks with ext4 that lose their unsynced data in a power cut. */
+/** Replication of mounted volumes. */
 @Tag("integration")
 @Timeout(300)
-final class LiveReplicationTest extends ReplicationFixture {
-    private static final HostPrograms PROGRAMS = new HostPrograms("/usr/bin:/bin").forStorage();
-
+final class LiveReplicationTest extends MountedVolumesFixture {
     LiveReplicationTest(@TempDir Path directory) throws IOException {
-        super(withDisks(directory), VolumeSpec.MIN_FILE_SYSTEM_BYTES);
-    }
-
-    private static Path withDisks(Path directory) throws IOException {
-        Assumptions.assumeTrue(
-                HostPrograms.isRoot() && PROGRAMS.find("mkfs.xfs").isPresent(), "needs root and xfsprogs");
-        run(
-                directory,
-                "mkdir a b data log copy; for w in a b; do mkfs.ext4 -qm0 $w.img 1G; mount -o loop,noinit_itable $w.img $w; done");
-        return directory;
-    }
-
-    private static String run(Path directory, String script) throws IOException {
-        return PROGRAMS.output("sh", "-ec", "cd $0; " + script, directory.toString());
-    }
-
-    private String run(String script) throws IOException {
-        return run(directory, script);
-    }
-
-    @BeforeEach
-    void startGuest() throws IOException {
-        VolumeMounts mounts = new VolumeMounts(a, PROGRAMS, tasks);
-        a.register(mounts);
-        mounts.whileMounted(volumes(), () -> run("for v in data log; do mount --bind a/mounts/$v $v; done"));
-    }
-
-    private void stopGuest() throws IOException {
-        run("umount data log");
-        await().until(() ->
-                !a.isOpen(volumes().getFirst()) && !a.isOpen(volumes().getLast()));
-    }
-
-    @AfterEach
-    void unmount() throws IOException {
-        run("umount --lazy data log a b || :");
-    }
-
-    private boolean replicate() throws IOException {
-        return replicate(a.pauseOf(volumes()));
-    }
-
-    private void write(int moment) throws IOException {
-        run("for v in data log; do echo %d >$v/moment; head -c 1M /dev/urandom >$v/bulk; sync -f $v; done"
-                .formatted(moment));
-    }
-
-    /**
-     * Checks the file systems of two disks, and runs a script in each. They are mounted in a namespace of their own.
-     * Otherwise a namespace that another test creates could inherit a mount, which would leave its log unclean.
-     */
-    private List<String> inCopies(String disk, String script) throws IOException {
-        String check = """
-                cd $0
-                for v in data log; do
-                    cp %s copy.img; mount -o loop,nouuid copy.img copy; (cd copy; %s); umount copy
-                    xfs_repair -n copy.img >repair.log 2>&1 || { cat repair.log; exit 1; }
-                    rm copy.img
-                done
-                """.formatted(disk, script);
-        return PROGRAMS.output("unshare", "--mount", "sh", "-ec", check, directory.toString())
-                .lines()
-                .toList();
-    }
-
-    private void cutPower(String worker) throws IOException {
-        run("xfs_io -x -c shutdown " + worker);
-    }
-
-    private void remount(String worker) {
-        await().ignoreExceptions().untilAsserted(() -> run("umount " + worker));
-        await().ignoreExceptions()
-                .untilAsserted(() -> run("test -z \"$(losetup -j %1$s.img)\"; mount -o loop,noinit_itable %1$s.img %1$s"
-                        .formatted(worker)));
+        super(directory);
     }
 
     @Test
@@ -221,6 +143,47 @@ final class LiveReplicationTest extends ReplicationFixture {
         run("rm b/filler; sync -f b");
         replicate();
         assertThat(inCopies("b/data/$v", "cat moment")).containsExactly("2", "2");
+    }
+
+    @Test
+    void aReplicaKeepsItsDataIfItsPoolCannotTakeTheUpdate() throws IOException {
+        write(1);
+        replicate();
+        run("mv b/data b/old; mkdir b/data; mount -t tmpfs -o size=60M pool b/data; cp --sparse=always b/old/* b/data");
+        write(2);
+        run("head -c 80M /dev/urandom >data/more; sync -f data");
+
+        assertThatThrownBy(this::replicate).hasMessageContaining("keeps its earlier data");
+        assertThat(b.isReady(volumes().getFirst())).isTrue();
+        assertThat(inCopies("b/data/$v", "cat moment")).containsExactly("1", "1");
+
+        run("mount -o remount,size=200M b/data");
+        replicate();
+        assertThat(inCopies("b/data/$v", "cat moment")).containsExactly("2", "2");
+    }
+
+    @Test
+    void aVolumeCountsAsUnchangedUntilTheGuestWritesEvenIntoItsCache() throws IOException {
+        Assumptions.assumeTrue(
+                Files.readString(Path.of("/proc/filesystems")).contains("tracefs"), "needs a kernel with tracepoints");
+        write(1);
+        replicate();
+        replicate();
+        assertThat(new ReplicationGroup(volumes()).isUnchanged(a, 0)).isTrue();
+
+        run("echo 2 >data/moment");
+
+        assertThat(new ReplicationGroup(volumes()).isUnchanged(a, 0)).isFalse();
+    }
+
+    @Test
+    void aLastReplicationOfVolumesThatAreStillInUseCountsAsFailed() throws IOException {
+        assertThat(replicator.sendAll(Duration.ofSeconds(20)))
+                .singleElement()
+                .asString()
+                .contains("only on this worker");
+        stopGuest();
+        assertThat(replicator.sendAll(Duration.ofMinutes(2))).isEmpty();
     }
 
     /** Btrfs, ZFS and members of a RAID begin with zeros. */

@@ -71,6 +71,8 @@ abstract class ReplicationFixture {
     TransferServer.Handler handler = (node, request, channel) -> {
         if (request.getPurpose() == TransferRequest.Purpose.REPLICA_CHECK) {
             receiver.check(node, request, channel);
+        } else if (request.getPurpose() == TransferRequest.Purpose.REPLICA_SNAPSHOT) {
+            receiver.receiveSnapshot(node, request, channel);
         } else {
             receiver.receive(node, request, channel);
         }

@@ -9,6 +9,7 @@ import dev.covey.agent.guests.changes.WriteLog;
 import dev.covey.agent.guests.transfer.TransferChannel;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.model.disk.DurableFiles;
+import dev.covey.runtime.time.Clock;
 import dev.covey.runtime.time.FakeClock;
 import dev.covey.wire.v1.TransferRequest;
 import dev.covey.wire.v1.UpdateCommand;
@@ -103,12 +104,12 @@ final class ReplicationTest extends ReplicationFixture {
                 }
             }
         });
-        a.saveFirmwareVariables(volume("data").build(), new byte[] {7});
+        a.firmware(volume("data").build()).save(new byte[] {7});
         replicate(1);
 
         assertThat(frozenTogether).containsExactly(2);
         assertReplicasAreFrom(1);
-        assertThat(b.firmwareVariables(volume("data").build())).containsExactly(7);
+        assertThat(b.firmware(volume("data").build()).read()).containsExactly(7);
     }
 
     /** Each volume sends its size, two blocks and a checksum. */
@@ -338,5 +339,32 @@ final class ReplicationTest extends ReplicationFixture {
             assertThatThrownBy(channel::awaitSuccess).hasMessageContaining("malformed range");
         }
         assertReplicasAreFrom(1);
+    }
+
+    @Test
+    void aReplicaGetsTheSnapshotsThatItIsAssignedAndLosesTheOthers() throws IOException {
+        write(a.path(volumes().getFirst()), 0);
+        a.snapshot(volumes(), "s1");
+        write(a.path(volumes().getFirst()), BLOCK);
+        VolumeItem replica =
+                replica("data").getVolume().toBuilder().addSnapshots("s1").build();
+        var assigned =
+                desired(Stream.of(replica("data").toBuilder().setVolume(replica).build(), replica("log")));
+        receiver = new ReplicaReceiver(assigned, b, () -> millis);
+        replicate(WritePause.NONE);
+        Path snapshot = b.backend(replica).snapshotPath("data", "s1");
+
+        new SnapshotReplicator(a, this::open, Clock.system(), Runnable::run)
+                .sendSoon(
+                        volumes().getFirst().toBuilder().addSnapshots("s1").build(),
+                        new ReplicaSnapshots(b).lacking(replica));
+
+        assertThat(snapshot).hasSameBinaryContentAs(a.backend(replica).snapshotPath("data", "s1"));
+        assertReplicasAreEqual();
+        replicate(WritePause.NONE);
+        assertThat(new ReplicaSnapshots(b).present(replica)).containsExactly("s1");
+        receiver = new ReplicaReceiver(onB, b, () -> millis);
+        replicate(WritePause.NONE);
+        assertThat(snapshot).doesNotExist();
     }
 }

@@ -261,13 +261,13 @@ abstract class VolumeBackendConformance {
     void anotherNodeOnTheMachineSeesOnlyTheVolumesOfASharedPool() throws IOException {
         VolumeItem volume = volume(SIZE);
         VolumeStore store = prepared(volume, directory);
-        store.saveFirmwareVariables(volume, new byte[] {1});
+        store.firmware(volume).save(new byte[] {1});
         boolean shared = VolumeStore.isShared(volume);
         VolumeStore neighbour = store(IDS.id());
         neighbour.backend(pool).inspect(true);
 
         assertThat(neighbour.backend(pool).exists(copy)).isEqualTo(shared);
-        assertThat(neighbour.firmwareVariables(volume)).hasSize(shared ? 1 : 0);
+        assertThat(neighbour.firmware(volume).read()).hasSize(shared ? 1 : 0);
         if (!shared) {
             write(store.path(volume), "own");
             neighbour.backend(pool).create(copy, SIZE, disk -> write(disk, "neighbour"));
@@ -277,7 +277,7 @@ abstract class VolumeBackendConformance {
         neighbour.backend(pool).delete(copy);
 
         assertThat(backend().exists(copy)).isEqualTo(!shared);
-        assertThat(store.firmwareVariables(volume)).hasSize(shared ? 0 : 1);
+        assertThat(store.firmware(volume).read()).hasSize(shared ? 0 : 1);
     }
 
     @Test

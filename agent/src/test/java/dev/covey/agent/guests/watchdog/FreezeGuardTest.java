@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ final class FreezeGuardTest {
 
     private FreezeGuard start(String lastFreezingCommand) throws IOException {
         return FreezeGuard.start(
+                HostPrograms.system(),
                 List.of(List.of("touch", frozen.toString()), List.of(lastFreezingCommand)),
                 List.of(List.of("false"), List.of("rm", frozen.toString())),
                 tasks);

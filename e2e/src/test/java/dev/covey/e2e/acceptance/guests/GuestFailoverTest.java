@@ -46,6 +46,7 @@ final class GuestFailoverTest {
     void aVolumeIsReplicatedToAnotherWorker() {
         GuestLab lab = CLUSTER.get();
         lab.exec("db", "echo first >/data/file");
+        lab.covey("volume snapshot db-root early");
         assertThat(lab.refused("volume update db-root --replicate-to one")).contains("other than the volume's own");
         lab.covey("volume update db-root --replicate-to master --every 1h");
         VpnTestCluster.until(
@@ -66,6 +67,9 @@ final class GuestFailoverTest {
         lab.covey("volume detach extra");
         lab.covey("volume delete extra");
         lab.covey("trash empty extra --forever");
+        VpnTestCluster.until(
+                "the replica has the snapshot",
+                () -> GuestLab.disks(lab.master).stream().anyMatch(name -> name.contains("@s")));
         lab.exec("db", "echo newest >/data/file; sync");
         assertThat(lab.covey("volume list")).containsPattern("master, [0-9]+ s old");
     }
@@ -92,6 +96,9 @@ final class GuestFailoverTest {
         assertThat(lab.awaitExec("db", "cat /data/file")).isEqualTo("replicated");
         assertThat(lab.api("volumes/db-root").at("/status/failover/dataFrom").isString())
                 .isTrue();
+
+        assertThat(lab.covey("volume snapshots db-root")).contains("early");
+        lab.covey("volume delete-snapshot db-root early --yes");
 
         lab.powerOn(one);
 
@@ -122,11 +129,10 @@ final class GuestFailoverTest {
         lab.covey("instance migrate db one");
         lab.covey("volume verify db-root");
         assertThat(GuestLab.disks(lab.master))
-                .as("the old copy is the replica")
-                .singleElement()
-                .isIn(copies);
+                .as("the old copy is the replica, with its snapshot")
+                .isEqualTo(copies);
         assertThat(GuestLab.disks(workers.getFirst()))
-                .filteredOn(name -> name.contains("@"))
+                .filteredOn(name -> name.matches(".*-r[0-9]+@s.*"))
                 .hasSize(1);
         VpnTestCluster.until(
                 "replication has reversed again",

@@ -128,27 +128,26 @@ final class GuestVolumesTest {
         GuestLab lab = CLUSTER.get();
         String write = "podman exec covey-%s sh -c 'echo >>/data/writes'"
                 .formatted(lab.api("instances/app").path("id").asString());
-        // A freeze takes only milliseconds, so the agent's own thaw is made to hang.
+        // A freeze takes only milliseconds, so the program that freezes is made to wait.
         lab.master.run("""
                 cat >/usr/local/sbin/fsfreeze <<'END'
                 #!/bin/sh
-                if [ $1 = --unfreeze ] && rm /run/hang; then exec sleep 100; fi
-                exec /usr/sbin/fsfreeze "$@"
+                /usr/sbin/fsfreeze "$@" || exit
+                if [ $1 = --freeze ] && rm /run/hang 2>/dev/null; then sleep 100 || :; fi
                 END
                 chmod +x /usr/local/sbin/fsfreeze; : >/run/hang
                 """);
-        String hanging = "until pgrep -xf 'sleep 100'; do sleep 0.1; done; ";
 
         String order = "systemctl show --property=Before 'covey-freeze-guard-*' >/run/order; ";
-        lab.duringFreeze("data", hanging + order + "kill -STOP $pid");
+        lab.duringFreeze("data", order + "kill -STOP $pid; pkill -KILL -xf 'sleep 100'");
         assertThat(lab.master.run("cat /run/order"))
                 .as("an order would keep the guard from starting while the machine shuts down")
                 .isEqualToIgnoringWhitespace("Before=");
-        lab.master.run(write + "; pkill -xf 'sleep 100'; kill -CONT $(cat /var/lib/covey/run/ready)");
+        lab.master.run(write + "; kill -CONT $(cat /var/lib/covey/run/ready)");
         lab.assertNoSnapshot("data");
 
         lab.master.run(": >/run/hang");
-        lab.duringFreeze("data", hanging + "systemctl kill -s KILL covey; systemctl stop covey");
+        lab.duringFreeze("data", "systemctl kill -s KILL covey; systemctl stop covey; pkill -KILL -xf 'sleep 100'");
         lab.master.run(write + "; systemctl start covey");
         lab.awaitExec("app", "echo >>/data/writes");
     }

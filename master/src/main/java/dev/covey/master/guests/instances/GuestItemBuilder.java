@@ -6,6 +6,7 @@ import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.dispatch.PlacedItem;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Key;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -64,6 +65,9 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
     /** The key prefix of the assignment that a migration's other worker holds. */
     static final String MIGRATION = "migration/";
 
+    /** The key prefix of the assignment with which the worker of a container's replicas keeps its image ready. */
+    static final String STANDBY = "standby/";
+
     /** The key prefix of the assignment for a volume's replica. */
     public static final String REPLICA = "replica/";
 
@@ -81,8 +85,39 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
         Stream<PlacedItem> standby = InstanceMigration.active(resources.view(), instance.id())
                 .map(migration -> placed(instance, MIGRATION + instance.id(), migration.standby()))
                 .stream();
-        return Stream.concat(Stream.of(placed(instance, instance.key().toString(), node)), standby)
+        PlacedItem own = placed(instance, instance.key().toString(), node);
+        return Stream.of(
+                        Stream.of(own),
+                        standby,
+                        standbyImage(instance, own.item().getInstance()).stream())
+                .flatMap(each -> each)
                 .toList();
+    }
+
+    /** A failover would otherwise wait for the download and the import. */
+    private Optional<PlacedItem> standbyImage(Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceItem own) {
+        if (!own.getSingleton()
+                || own.hasMachine()
+                || !own.getError().isEmpty()
+                || !FeatureLevel.isKnownToReach(resources.view(), 3)) {
+            return Optional.empty();
+        }
+        InstanceItem image = InstanceItem.newBuilder()
+                .setImage(own.getImage())
+                .setImageLength(own.getImageLength())
+                .setLayout(own.getLayout())
+                .addAllLayers(own.getLayersList())
+                .build();
+        return PlacedVolume.attachedTo(resources, instance.spec()).stream()
+                .flatMap(volume -> volume.replicaNode().stream())
+                .filter(node -> resources.exists(CoreKinds.NODE, node))
+                .findFirst()
+                .map(node -> new PlacedItem(
+                        node,
+                        Item.newBuilder()
+                                .setKey(STANDBY + instance.id())
+                                .setStandbyImage(image)
+                                .build()));
     }
 
     /** Returns the assignments for the volume's worker and for its replica's. */
@@ -108,6 +143,7 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                                     volume.spec().replication().orElseThrow().intervalSeconds()));
                     VolumeItem.Builder replica = blank(item(volume), volume.replicaCopy())
                             .clearSnapshots()
+                            .addAllSnapshots(replicatedSnapshots(volume))
                             .clearInstance()
                             .setPrimaryNode(node);
                     all.add(new PlacedItem(
@@ -124,6 +160,14 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                         .setVolume(item)
                         .build()));
         return all;
+    }
+
+    /** A worker of release 0.2.0 could leave an incomplete snapshot beside a replica. */
+    private List<String> replicatedSnapshots(PlacedVolume volume) {
+        return volume.liveSnapshots().stream()
+                .filter(_ -> FeatureLevel.isKnownToReach(resources.view(), 3))
+                .map(VolumeSpec.VolumeSnapshot::id)
+                .toList();
     }
 
     /** The source of a migration must keep its copy as it is, until the target has started the instance. */

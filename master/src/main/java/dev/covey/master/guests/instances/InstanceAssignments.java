@@ -56,7 +56,7 @@ public record InstanceAssignments(DispatchContext context) implements Assignment
 
     @Override
     public List<String> itemKeys(Key key) {
-        return List.of(key.toString(), GuestItemBuilder.MIGRATION + key.id());
+        return List.of(key.toString(), GuestItemBuilder.MIGRATION + key.id(), GuestItemBuilder.STANDBY + key.id());
     }
 
     /** A worker that learns of a new image must know by then that the trash wants the old files. */

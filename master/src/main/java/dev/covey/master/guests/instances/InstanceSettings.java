@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  * @param disposableDisk Whether a singleton container may fail over without the data that is outside its volumes.
  *     Otherwise it waits for its worker if it has such data.
  * @param protect Whether it should survive the loss of its worker. It becomes a singleton, each VOLUME of its image
- *     gets a volume, and all of its volumes are replicated to another worker every minute.
+ *     gets a volume, and all of its volumes are replicated to another worker every five seconds.
  * @param sshKey A public key that can log in, as a line of authorized_keys; empty for none.
  */
 public record InstanceSettings(

@@ -4,6 +4,7 @@ import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.placement.SharingGroup;
 import dev.covey.master.guests.scheduler.WorkerInventory;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -35,8 +36,6 @@ import java.util.function.Function;
  * replicated to one worker that could run the instance.
  */
 public final class ProtectionController implements Controller {
-
-    private static final int DEFAULT_MINUTES = 1;
 
     /** Room on other workers comes from many rows, so it is polled. */
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
@@ -136,7 +135,7 @@ public final class ProtectionController implements Controller {
         VolumeSpec.Replication replication = volumes.stream()
                 .flatMap(volume -> volume.spec().replication().stream())
                 .findFirst()
-                .orElse(new VolumeSpec.Replication(node, DEFAULT_MINUTES))
+                .orElseGet(() -> VolumeSpec.Replication.every(defaultSeconds(resources), node, Optional.empty()))
                 .to(node);
         TransactionBuilder builder = context.newTransaction();
         // With the same configured worker, all replicas also follow a later migration alike.
@@ -145,6 +144,11 @@ public final class ProtectionController implements Controller {
                 .forEach(volume ->
                         builder.update(volume.resource(), volume.spec().withReplication(Optional.of(replication))));
         return plan(instance, "is replicated to '%s'".formatted(target.get().name()), builder, context);
+    }
+
+    /** Release 0.2.0 accepts no shorter interval than ten seconds, and pauses even an idle guest each time. */
+    private static int defaultSeconds(Resources resources) {
+        return FeatureLevel.isKnownToReach(resources.view(), 3) ? VolumeSpec.Replication.MIN_SECONDS : 60;
     }
 
     /** A container's data moves into a new volume at its next start. A failover must not use a replica from before. */

@@ -5,6 +5,7 @@ import dev.covey.model.ReportedState;
 import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param verifiedAt when all of the volume was last compared with its replica
  * @param pool the space of the copy's pool; absent until the worker has measured it
  * @param usage the space of the copy itself; absent until the worker has measured it
+ * @param snapshots of a replica: the ids of those that it has; absent for none
  */
 @StoredAt(ObservedVolume.PREFIX)
 public record ObservedVolume(
@@ -30,7 +32,8 @@ public record ObservedVolume(
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> recentStart,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Instant> verifiedAt,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<PoolSpace> pool,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Usage> usage) {
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Usage> usage,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<String>> snapshots) {
     /**
      * The space of one copy. Small changes are not reported.
      *
@@ -60,6 +63,7 @@ public record ObservedVolume(
                 why,
                 open,
                 dataFrom,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

@@ -305,8 +305,8 @@ public final class VolumeStatusPlanner {
     }
 
     /**
-     * Promotes the replica. The lost worker's copy has the newest writes and the snapshots, so it goes to the trash
-     * instead of being overwritten.
+     * Promotes the replica. The lost worker's copy has the newest writes, so it goes to the trash instead of being
+     * overwritten.
      */
     private void promoteReplica(PlacedVolume volume, String node) {
         Optional<Instant> dataFrom = volume.replica(resources.view())
@@ -318,6 +318,7 @@ public final class VolumeStatusPlanner {
         }
         VolumeStatus.Location old = volume.location();
         String name = keep(volume, new VolumeSpec.Origin(old.node(), "", old.copy()), TrashSpec.TrashCause.FAILOVER);
+        keepReplicatedSnapshots(volume);
         write(
                 volume.at(old.failedOverTo(node, volume.replicaCopy())),
                 Optional.of(new VolumeStatus.Failover(context.time(), dataFrom.get())));
@@ -325,6 +326,21 @@ public final class VolumeStatusPlanner {
                 "Volume '%s' continues from its replica of %s. Later writes are on the lost worker, in the trash as '%s'."
                         .formatted(volume.name(), dataFrom.get().truncatedTo(ChronoUnit.SECONDS), name);
         event(volume, EventSpec.Severity.WARNING, "volume_failover", text);
+    }
+
+    /** Gives the volume after its next failover the snapshots that its replica has. */
+    private void keepReplicatedSnapshots(PlacedVolume volume) {
+        List<String> ids = volume.replicaReport(resources.view())
+                .flatMap(ObservedVolume::snapshots)
+                .orElse(List.of());
+        List<VolumeSpec.VolumeSnapshot> kept = snapshots(
+                        volume, volume.location().failovers() + 1)
+                .stream()
+                .filter(each -> ids.contains(each.id()))
+                .toList();
+        if (!kept.isEmpty()) {
+            builder.update(volume.resource(), volume.spec().withSnapshots(kept));
+        }
     }
 
     /** Puts a copy that another one has superseded into the trash as a volume, and returns its name. */

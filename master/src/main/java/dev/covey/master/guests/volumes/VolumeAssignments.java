@@ -78,7 +78,12 @@ public record VolumeAssignments(SecretUnsealer unsealer) implements AssignmentSo
                         .filter(total -> total > 0)
                         .map(total ->
                                 new ObservedVolume.PoolSpace(Math.clamp(reported.getPoolUsedBytes(), 0, total), total)),
-                usage(reported));
+                usage(reported),
+                Optional.of(List.copyOf(reported.getSnapshotsList()).stream()
+                                .limit(VolumeSpec.MAX_SNAPSHOTS)
+                                .map(ObservedNode::cut)
+                                .toList())
+                        .filter(ids -> !ids.isEmpty()));
     }
 
     private static Optional<ObservedVolume.Usage> usage(ItemStatus reported) {

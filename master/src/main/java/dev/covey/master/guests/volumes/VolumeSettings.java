@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param node Its first worker; empty for the worker of the first instance that uses it.
  * @param image A qcow2 or raw image with its initial content; empty for none.
  * @param replicateTo The worker that keeps a replica; empty for no replication.
- * @param replicateEverySeconds The time between replications, from 10 seconds. Default: 15 minutes.
+ * @param replicateEverySeconds The time between replications, from 5 seconds. Default: 15 minutes.
  * @param replicateEveryMinutes The time between replications, as an alternative to replicateEverySeconds.
  * @param maxDataLossMinutes The longest span of writes that a failover may lose without a confirmation. Default: twice
  *     the interval, and at least 2 minutes.

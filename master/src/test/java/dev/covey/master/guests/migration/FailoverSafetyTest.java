@@ -43,6 +43,7 @@ final class FailoverSafetyTest extends PlacementFixture {
                         recentStart,
                         Optional.empty(),
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty()));
     }
 

@@ -42,7 +42,8 @@ final class VolumeSpaceTest extends PlacementFixture {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(usage));
+                Optional.of(usage),
+                Optional.empty());
     }
 
     private void fixedHolds(long mebibytes) {

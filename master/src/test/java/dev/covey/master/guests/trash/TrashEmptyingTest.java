@@ -71,7 +71,8 @@ final class TrashEmptyingTest {
                             Optional.empty(),
                             Optional.empty(),
                             Optional.of(new ObservedVolume.PoolSpace(100 * GB - freeBytes, 100 * GB)),
-                            Optional.of(new ObservedVolume.Usage(4 * GB, Optional.empty(), Optional.empty()))));
+                            Optional.of(new ObservedVolume.Usage(4 * GB, Optional.empty(), Optional.empty())),
+                            Optional.empty()));
         }
         engine.seed.commit(builder);
         engine.settle();

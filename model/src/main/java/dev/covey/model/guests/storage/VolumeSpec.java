@@ -77,7 +77,7 @@ public record VolumeSpec(
     public record Replication(
             String node, int everyMinutes, Optional<Integer> maxLossMinutes, Optional<Integer> everySeconds) {
         /** The shortest interval. */
-        public static final int MIN_SECONDS = 10;
+        public static final int MIN_SECONDS = 5;
 
         /** The longest interval: one week. */
         public static final int MAX_MINUTES = 7 * 24 * 60;
