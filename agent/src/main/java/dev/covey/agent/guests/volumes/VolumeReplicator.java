@@ -333,13 +333,19 @@ public final class VolumeReplicator {
         /** A guest that has written nothing is not paused, and its replicas only get a new date now and then. */
         private void sendIfNeeded() throws IOException {
             long now = clock.nanos();
+            long interval = group.interval().toNanos();
             Long last = sentAt.get(schedule);
-            due.put(schedule, now + group.interval().toNanos());
+            due.put(schedule, now + interval);
             if (last == null || failures.containsKey(schedule) || !group.isUnchanged(store, now)) {
                 send();
-            } else if (now - last + group.interval().toNanos() > IDLE_INTERVAL.toNanos()) {
+                return;
+            }
+            if (now - last + interval > IDLE_INTERVAL.plus(TOLERANCE).toNanos()) {
                 send(this::pauseIfChanged);
             }
+            // All idle groups are looked at together, so that the worker wakes up once for them.
+            long soon = now + 2 * TOLERANCE.toNanos();
+            due.put(schedule, soon + interval - Math.floorMod(soon, interval));
         }
 
         /** Without a pause, the update has no data. What the guest writes from now on stays for the next one. */
