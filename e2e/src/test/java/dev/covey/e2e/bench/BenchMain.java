@@ -26,6 +26,7 @@ public final class BenchMain {
             "import",
             "migration",
             "volumes",
+            "protection",
             "containers");
 
     /** Parts of benchmarks that can also run alone. */
@@ -67,6 +68,7 @@ public final class BenchMain {
         return switch (benchmark) {
             case "migration" -> "QEMU";
             case "peers", "volumes" -> "peer";
+            case "protection" -> "unprotected";
             case "balancer" -> "HAProxy";
             case "vpn" -> "Xray";
             case "containers" -> "Podman";
@@ -109,6 +111,7 @@ public final class BenchMain {
             case "import" -> ImportBench.run(report);
             case "migration" -> new MigrationBench(report).run();
             case "volumes" -> new VolumeBench(report).run();
+            case "protection" -> new ProtectionBench(report).run();
             case "containers" -> new ContainersBench(report).run();
             case "start" -> new StartBench(report).run();
             case "scale" -> {

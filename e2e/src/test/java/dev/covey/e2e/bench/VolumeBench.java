@@ -4,7 +4,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.covey.e2e.acceptance.GuestLab;
 import dev.covey.e2e.acceptance.TestMachines;
-import dev.covey.e2e.acceptance.TwoTierImages;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.node.fixtures.ShellRunner;
 import java.io.IOException;
@@ -48,53 +47,11 @@ record VolumeBench(BenchReport report) {
             lab.covey("backup repository add far --to /mnt/backups --on two --passphrase-file /root/pass");
             (report.quick() ? List.of(1) : List.of(1, 10))
                     .forEach(gibibytes -> new Trial(report, lab, workers, gibibytes).run());
-            database(lab);
         });
     }
 
-    /** Runs pgbench at full speed, first alone and then with a replication every ten seconds. */
-    private void database(GuestLab lab) {
-        TwoTierImages.postgresWithTools(lab.master, "/root/pg");
-        lab.master.run("tar -C /root/pg -cf /root/pg.tar .");
-        lab.covey("image import pg /root/pg.tar");
-        lab.covey("volume create pg --size 8G --pool disk --on one");
-        lab.covey(
-                "instance create pg --image pg --cpu 2 --memory 1G --volume pg:/data --env PGHOST=/tmp --env PGUSER=postgres"
-                        + " --env PATH=/bin:/usr/lib/postgresql/15/bin -- setpriv --reuid postgres --regid postgres --clear-groups"
-                        + " sh -c 'initdb --auth trust --locale C /data/pg && postgres -D /data/pg -k /tmp'");
-        lab.awaitExec("pg", "pgbench -iq --scale 20 && psql -c CHECKPOINT");
-        pgbench(lab, "alone");
-        lab.covey("volume update pg --replicate-to two --every 10s");
-        operate(lab, "volume replicate pg");
-        pgbench(lab, "replicated");
-    }
-
-    private void pgbench(GuestLab lab, String name) {
-        String script =
-                "cd /tmp; pgbench --no-vacuum --client 2 --time 45 --log --log-prefix %1$s --aggregate-interval 1 >/dev/null; cat %1$s.*"
-                        .formatted(name);
-        // Each line has a second's transactions in its second field, and their longest latency in its sixth.
-        List<String[]> lines =
-                lab.exec("pg", script).lines().map(line -> line.split(" ", -1)).toList();
-        report.publish(BenchResult.free(
-                "volumes/pgbench/" + name,
-                lines.stream()
-                        .mapToLong(fields -> Long.parseLong(fields[1]))
-                        .average()
-                        .orElseThrow(),
-                "per s"));
-        report.publish(BenchResult.free(
-                "volumes/pgbench/%s-wait".formatted(name),
-                lines.stream()
-                                .mapToLong(fields -> Long.parseLong(fields[5]))
-                                .max()
-                                .orElseThrow()
-                        / 1e6,
-                "s"));
-    }
-
     /** A test host's own files are in memory. The kernel frees this disk when the host ends. */
-    private static void addDisk(LabHost worker) throws IOException {
+    static void addDisk(LabHost worker) throws IOException {
         Path image = Files.createTempFile("disk", ".ext4");
         try {
             ShellRunner.must("mkfs.ext4", "-q", image.toString(), "64G");
