@@ -111,7 +111,8 @@ function Row(props: { entry: Trash; adminOnly: string | undefined; onEmpty(): vo
       <td data-label="Size">{data.length === 0 ? "—" : binary(bytes)}</td>
       <td data-label="Goes on" title={expiresAt && exact(expiresAt)}>
         {expiresAt === undefined ? "Stays" : day(expiresAt)}
-        {awaits.length > 0 && ` while ${awaits.join(", ")} ${awaits.length === 1 ? "exists" : "exist"}`}
+        {awaits.length > 0 &&
+          ` while ${awaits.join(", ")} ${awaits.length === 1 ? "exists" : "exist"}`}
       </td>
       <td className={t["actions"]}>
         <RestoreButton entry={props.entry} />

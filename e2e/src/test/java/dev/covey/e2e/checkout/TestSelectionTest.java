@@ -91,6 +91,7 @@ final class TestSelectionTest {
                         "dev.covey.master.wiring.DataLossTest",
                         "dev.covey.master.wiring.DestinationFieldsTest",
                         "dev.covey.master.wiring.DerivedCommandsTest",
+                        "dev.covey.master.wiring.ImportedImageTest",
                         "dev.covey.master.wiring.SecretCommandsTest",
                         "dev.covey.master.wiring.ServicesAndJobsTest",
                         "dev.covey.master.wiring.TrashCommandsTest",
