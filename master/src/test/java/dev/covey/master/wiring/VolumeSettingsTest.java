@@ -124,7 +124,7 @@ final class VolumeSettingsTest {
 
         assertThat(volume("log").path("replication").toString())
                 .contains("\"w3\"", "\"everySeconds\":10,", "\"maxDataLossMinutes\":2");
-        assertThat(cluster.covey("volume update data --every 9s").err()).contains("--every");
+        assertThat(cluster.covey("volume update data --every 4s").err()).contains("--every");
         assertThat(cluster.covey("volume update data --replicate-to=").err()).contains("'db' is protected");
         assertThat(cluster.covey("instance update db --class keep").err()).contains("must be singleton");
     }

@@ -43,6 +43,8 @@ final class ApiCollectionsTest {
             "A summary of other resources.",
             SELF + "/nodes/{node}/claims",
             "Derived from other resources.",
+            SELF + "/trash/{entry}/matches",
+            "The answer to one question about the trash.",
             SELF + "/pool-usage",
             "Derived from the workers' reports.",
             SELF + "/unreadable-rows",
