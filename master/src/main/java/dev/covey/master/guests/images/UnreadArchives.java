@@ -83,7 +83,11 @@ public record UnreadArchives() implements RecurringOperation {
         public String run(JobContext context) throws InterruptedException {
             context.stage(STAGE);
             for (var image : all(context.resources())) {
-                steps.run(context, "read " + image.id(), CompleteImage.of(image, contents));
+                if (contents.find(image.spec().digest()).isPresent()) {
+                    steps.run(context, "read " + image.id(), CompleteImage.of(image, contents));
+                } else {
+                    context.log("this master lacks image '%s', which stays unread".formatted(image.name()));
+                }
             }
             return "imported images";
         }

@@ -131,28 +131,33 @@ final class ImageDownloadTest {
     }
 
     @Test
+    void anArchiveThatThisMasterLacksStaysUnread() {
+        new ResourceSeeder(fixture.store).create("old", unreadArchive(Sha256Digests.hex(OTHER), OTHER.length));
+
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> root.get(SELF + "/operations").json().toString().contains("Succeeded"));
+
+        assertThat(stored("old").hasVolumes()).isEmpty();
+    }
+
+    private ImageSpec stored(String name) {
+        return new Resources(fixture.store.view()).find(GuestKinds.IMAGE, name).spec();
+    }
+
+    private static ImageSpec unreadArchive(String digest, long bytes) {
+        return new ImageSpec(
+                digest, bytes, ImageSpec.Layout.ARCHIVE, true, Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    @Test
     void anArchiveOfAnEarlierReleaseIsReadOnce() throws IOException {
         byte[] archive = ImageArchives.withConfiguration("{\"config\": {\"Volumes\": {\"/data\": {}}}}");
         String digest = Sha256Digests.hex(archive);
         long _ = blobs.append(digest, archive.length, 0, ByteBuffer.wrap(archive));
-        new ResourceSeeder(fixture.store)
-                .create(
-                        "old",
-                        new ImageSpec(
-                                digest,
-                                archive.length,
-                                ImageSpec.Layout.ARCHIVE,
-                                true,
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.empty()));
+        new ResourceSeeder(fixture.store).create("old", unreadArchive(digest, archive.length));
 
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> new Resources(fixture.store.view())
-                        .find(GuestKinds.IMAGE, "old")
-                        .spec()
-                        .declares()
-                        .volumes());
+                .until(() -> stored("old").declares().volumes());
         assertThat(root.get(SELF + "/operations").json().path("items")).hasSize(1);
     }
 
