@@ -199,7 +199,6 @@ public record ContainerRoots(DockerConnection access, String repository, Contain
             throws IOException {
         TarArchiveInputStream from = new TarArchiveInputStream(new BufferedInputStream(archive));
         TarArchiveEntry entry = from.getNextEntry();
-
         // Docker names the first entry after the directory, and Podman names it "/".
         String top = directory.isEmpty() || entry == null ? "" : relative(entry.getName(), "");
         for (; entry != null; entry = from.getNextEntry()) {

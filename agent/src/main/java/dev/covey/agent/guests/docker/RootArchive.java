@@ -152,7 +152,7 @@ record RootArchive(List<ImageLayer> layers, String name, JsonNode settings) {
 
     /** Returns the files and settings of an archive's last image under a name. It is valid while that is open. */
     static RootArchive of(ImageArchive archive, String name) throws IOException {
-        List<String> files = archive.files().stream().skip(1).toList();
+        List<String> files = archive.layerFiles();
         JsonNode config = archive.configuration();
         List<String> digests = ImageArchive.layerDigests(config, files.size());
         List<ImageLayer> layers = new ArrayList<>();

@@ -217,7 +217,6 @@ public final class ProcessWatchdog implements SingletonWatchdog {
             return;
         }
         if (watched.isEmpty()) {
-
             Files.deleteIfExists(directory.resolve("feed")); // the script then exits
         } else {
             write();

@@ -82,6 +82,12 @@ public final class ImageArchive implements AutoCloseable {
         return json(files().getFirst());
     }
 
+    /** Returns the names of its last image's layers, from the lowest. */
+    public List<String> layerFiles() throws IOException {
+        List<String> all = files();
+        return all.subList(1, all.size());
+    }
+
     /** Returns the size of one of its files. */
     public long bytes(String name) throws IOException {
         return file(name).getSize();
