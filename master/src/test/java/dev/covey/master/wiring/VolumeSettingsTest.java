@@ -142,6 +142,7 @@ final class VolumeSettingsTest {
                 .contains("'detached' is a part of this snapshot");
 
         cluster.write("DELETE volumes/detached");
+        assertThat(cluster.covey("snapshot rollback db old").err()).contains("'detached' in the trash is a part");
         cluster.write("POST volumes {'name': 'new', 'bytes': 400000000, 'node': 'w1'}");
         cluster.instance(
                 "other",

@@ -57,17 +57,25 @@ final class SnapshotScope {
     }
 
     private static void requireSameVolumes(Resources resources, List<PlacedVolume> attached, String snapshot) {
-        for (var resource : resources.list(GuestKinds.VOLUME)) {
-            PlacedVolume volume = PlacedVolume.of(resources, resource);
-            boolean used = attached.stream().anyMatch(each -> each.id().equals(volume.id()));
-            if (used != volume.hasSnapshot(snapshot)) {
+        for (PlacedVolume volume : attached) {
+            if (!volume.hasSnapshot(snapshot)) {
                 throw CommandPreconditions.conflict(
                         "partial_rollback",
-                        used
-                                ? "Volume '%s' is not in this snapshot, and would keep data from another moment. Detach it first."
-                                        .formatted(volume.name())
-                                : "Volume '%s' is a part of this snapshot, but no longer belongs to this instance or to a container that shares a volume with it. Attach all volumes as they were then."
-                                        .formatted(volume.name()));
+                        "Volume '%s' is not in this snapshot, and would keep data from another moment. Detach it first."
+                                .formatted(volume.name()));
+            }
+        }
+        for (var resource : resources.list(GuestKinds.VOLUME)) {
+            PlacedVolume volume = PlacedVolume.of(resources, resource);
+            if (volume.hasSnapshot(snapshot)
+                    && attached.stream().noneMatch(each -> each.id().equals(volume.id()))) {
+                throw CommandPreconditions.conflict(
+                        "partial_rollback",
+                        "Volume '%s is a part of this snapshot, but no longer belongs to this instance or to a container that shares a volume with it. Attach all volumes as they were then."
+                                .formatted(volume.spec()
+                                        .trashed()
+                                        .map(mark -> mark.name() + "' in the trash")
+                                        .orElse(volume.name() + "'")));
             }
         }
     }
