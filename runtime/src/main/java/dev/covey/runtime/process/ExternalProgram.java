@@ -197,7 +197,8 @@ public final class ExternalProgram {
         return builder.command(command).start();
     }
 
-    private String name() {
+    /** Returns the name of its file. */
+    public String name() {
         return new File(command.getFirst()).getName();
     }
 }

@@ -25,6 +25,7 @@ final class ArchiveProgram implements Closeable {
     private static final TimeLimit LIMIT = TimeLimit.withoutProgress(Duration.ofHours(1));
 
     private final RunningProgram process;
+    private final String name;
     private final Path errors;
     private final TaskRunner.Cancel watch;
     private volatile boolean abandoned;
@@ -37,6 +38,7 @@ final class ArchiveProgram implements Closeable {
      */
     ArchiveProgram(ExternalProgram program, Path scratch, TaskRunner tasks, BooleanSupplier abandon)
             throws IOException {
+        name = program.name();
         errors = Files.createTempFile(scratch, "errors", "");
         RunningProgram started = program.errorsTo(Redirect.to(errors.toFile())).start(LIMIT);
         process = started;
@@ -76,13 +78,17 @@ final class ArchiveProgram implements Closeable {
 
     /** Waits for the program's end, and throws its last words if it failed. */
     void awaitSuccess() throws IOException {
-        if (process.awaitExit() == 0) {
+        int code = process.awaitExit();
+        if (code == 0) {
             return;
         }
         String printed;
         try (InputStream in = Files.newInputStream(errors)) {
             in.skipNBytes(Math.max(0, Files.size(errors) - MAX_ERROR_BYTES));
             printed = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+        if (printed.isBlank()) {
+            printed = "%s has ended with exit code %d.".formatted(name, code);
         }
         if (printed.contains("wrong password")) {
             throw new IOException("The passphrase is wrong for this repository.");

@@ -92,6 +92,11 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
             summary = restic.result();
         }
         run("tag", "--no-lock", "--tag", "id=" + backup.getId(), "--add", COMPLETE);
+        if (snapshots("covey,%s,id=%s".formatted(COMPLETE, backup.getId()))
+                .findAny()
+                .isEmpty()) {
+            throw new IOException("restic has reported success, but the repository does not have the backup.");
+        }
         return new String(summary, StandardCharsets.UTF_8)
                 .lines()
                 .filter(line -> line.contains("\"data_added\""))
@@ -106,7 +111,7 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
             restic.input().write(buffer, 0, count);
         } catch (IOException e) {
             restic.awaitSuccess(); // its own message says more than a broken pipe
-            throw e;
+            throw new IOException("restic has ended before it had read the archive.", e);
         }
     }
 
@@ -133,7 +138,7 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
 
     /** Returns the newest complete backups. */
     List<StoredBackup> list() throws IOException {
-        return snapshots()
+        return snapshots("covey")
                 .filter(ResticRepository::isComplete)
                 .map(snapshot -> StoredBackup.newBuilder()
                         .setId(tag(snapshot, "id="))
@@ -190,7 +195,7 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
     }
 
     private void forget(Predicate<JsonNode> unwanted) throws IOException {
-        List<String> ids = snapshots()
+        List<String> ids = snapshots("covey")
                 .filter(unwanted)
                 .map(snapshot -> snapshot.path("id").asString(""))
                 .toList();
@@ -200,8 +205,8 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
         }
     }
 
-    private Stream<JsonNode> snapshots() throws IOException {
-        try (ArchiveProgram restic = start("snapshots", "--no-lock", "--json", "--tag", "covey")) {
+    private Stream<JsonNode> snapshots(String tags) throws IOException {
+        try (ArchiveProgram restic = start("snapshots", "--no-lock", "--json", "--tag", tags)) {
             return Json.readTree(restic.result()).valueStream();
         }
     }

@@ -1,19 +1,25 @@
 package dev.covey.agent.guests.archives;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.RepositoryAccess;
 import dev.covey.wire.v1.RepositoryRequest;
 import dev.covey.wire.v1.StoredBackup;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which backups the retention rules keep, in a real repository. */
 @Timeout(300)
@@ -56,6 +62,66 @@ final class ResticRepositoryTest {
                     .extracting(StoredBackup::getId)
                     .containsExactly("last", "hourly", "daily", "weekly", "monthly", "other");
         }
+    }
+
+    /** The file "fault" has the number of the call that goes wrong, and how. A hang lasts until it is given up. */
+    @ParameterizedTest
+    @ValueSource(strings = {"exit 1", "exit 0", "touch hangs; exec sleep 100"})
+    @Tag("long")
+    void aBackupIsInTheRepositoryOrFailsWhicheverCallGoesWrong(String fault, @TempDir Path directory)
+            throws IOException {
+        Assumptions.assumeTrue(PROGRAMS.find("restic").isPresent(), "needs restic");
+        Files.setPosixFilePermissions(
+                Files.writeString(directory.resolve("restic"), """
+                        #!/bin/sh
+                        cd "${0%%/*}" && echo >>calls && read -r number fault <fault
+                        [ "$(wc -l <calls)" != "$number" ] || eval "$fault"
+                        exec %s "$@"
+                        """.formatted(
+                                PROGRAMS.find("restic").orElseThrow())),
+                PosixFilePermissions.fromString("rwx------"));
+        var access = RepositoryAccess.newBuilder()
+                .setLocation(directory.resolve("repository").toString())
+                .setPassphrase("correct horse")
+                .build();
+        try (TaskRunner tasks = new TaskRunner("test")) {
+            var work = new ArchiveWorkspace(
+                    directory,
+                    new HostPrograms(directory.toString()),
+                    tasks,
+                    () -> Files.exists(directory.resolve("hangs")));
+            var repository = new ResticRepository(access, work, directory.resolve("cache"));
+            inject(directory, "0");
+            repository.open();
+            inject(directory, "0");
+            repository.save(backup("first"), new ByteArrayInputStream(new byte[] {1}));
+            long calls = Files.size(directory.resolve("calls"));
+            for (int call = 1; call <= calls; call++) {
+                inject(directory, call + " " + fault);
+                StoredBackup next = backup("b" + call);
+                assertThatIOException()
+                        .isThrownBy(() -> repository.save(next, new ByteArrayInputStream(new byte[1 << 20])))
+                        .withMessageContaining("restic");
+                inject(directory, "0");
+                assertThat(repository.read("first")).hasBinaryContent(new byte[] {1});
+            }
+            System.out.printf(
+                    "backup, restic runs '%s': %d calls, 0 results, %2$d failures with their cause%n", fault, calls);
+        }
+    }
+
+    private static StoredBackup backup(String id) {
+        return StoredBackup.newBuilder()
+                .setId(id)
+                .setInstance("db")
+                .setName("db")
+                .build();
+    }
+
+    private static void inject(Path directory, String fault) throws IOException {
+        Files.deleteIfExists(directory.resolve("hangs"));
+        Files.writeString(directory.resolve("calls"), "");
+        Files.writeString(directory.resolve("fault"), fault + "\n");
     }
 
     /** Only restic itself can date a backup in the past. */
