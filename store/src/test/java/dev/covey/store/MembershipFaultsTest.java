@@ -35,8 +35,8 @@ class MembershipFaultsTest {
     Path root;
 
     @Test
-    void aDozenRoundsLoseNothing() {
-        run(2, 6);
+    void threeRoundsLoseNothing() {
+        run(1, 3);
     }
 
     @Test

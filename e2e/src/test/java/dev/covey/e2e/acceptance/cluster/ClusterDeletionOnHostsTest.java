@@ -24,6 +24,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Deletes running clusters, checks what is left on their machines, and restores one. */
 @Tag("acceptance")
+@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ClusterDeletionOnHostsTest {
 
@@ -39,7 +40,6 @@ final class ClusterDeletionOnHostsTest {
     /** Has a lab of its own, which closes before the cluster of the other tests starts. */
     @Test
     @Order(1)
-    @Tag("long")
     void standbysStopAndASharedWitnessStaysForItsOtherCluster() {
         TestMachines.play(machines -> {
             LabHost one = machines.host("one", 1);

@@ -23,6 +23,7 @@ import tools.jackson.databind.JsonNode;
 
 /** A migration is killed at each of its stages, on either side. The guest goes on, once. */
 @Tag("acceptance")
+@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class MigrationFaultsTest {
 
@@ -66,7 +67,6 @@ final class MigrationFaultsTest {
 
     @Test
     @Order(1)
-    @Tag("long")
     void theGuestSurvivesTheCrashOfEitherAgentAtEachStage() {
         for (MigrationStage stage : MigrationStage.values()) {
             CLUSTER.get().interrupt(stage, MigrationFault.SOURCE_AGENT);
@@ -84,7 +84,6 @@ final class MigrationFaultsTest {
 
     @Test
     @Order(3)
-    @Tag("long")
     void aCancelledMigrationLeavesTheGuestOnTheSource() {
         CLUSTER.get().interrupt(MigrationStage.DISKS, MigrationFault.CANCEL);
         CLUSTER.get().interrupt(MigrationStage.MEMORY, MigrationFault.CANCEL);
@@ -92,14 +91,12 @@ final class MigrationFaultsTest {
 
     @Test
     @Order(4)
-    @Tag("long")
     void aMigrationContinuesAfterTheMasterRestarts() {
         CLUSTER.get().interrupt(MigrationStage.MEMORY, MigrationFault.MASTER);
     }
 
     @Test
     @Order(5)
-    @Tag("long")
     void aMigrationContinuesAfterTheMasterPauses() {
         CLUSTER.get().interrupt(MigrationStage.MEMORY, MigrationFault.MASTER_PAUSED);
     }
@@ -256,6 +253,7 @@ final class MigrationFaultsTest {
             lab.covey("instance migrate vm " + target.name());
             client.awaitAnswers();
             assertThat(lab.exec("vm", IDENTITY)).isEqualTo(identity);
+            lab.covey("trash empty --forever");
             VpnTestCluster.until(
                     "one process and one disk are left",
                     () -> workers.stream().mapToInt(GuestLab::qemuCount).sum() == 1

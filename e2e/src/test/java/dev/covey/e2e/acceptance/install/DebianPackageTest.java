@@ -19,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What dpkg does to a worker that runs from the .deb, with Debian 13's programs and systemd. */
 @Tag("acceptance")
+@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class DebianPackageTest {
     private static final Duration BOUND = Duration.ofMinutes(3);

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Three masters and a worker serve a user through a swap and a power cut, on imperfect servers. */
 @Tag("acceptance")
+@Tag("long")
 final class ImperfectServersTest {
 
     @Test
@@ -37,7 +38,6 @@ final class ImperfectServersTest {
                 .run());
     }
 
-    @Tag("long")
     @ParameterizedTest
     @EnumSource
     void aClusterWorksUnderEachConditionAlone(HostCondition condition) {
