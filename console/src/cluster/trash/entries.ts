@@ -7,6 +7,7 @@ export const CAUSES: Record<Trash["cause"], string> = {
   replaced: "Replaced by another volume",
   rollback: "Replaced by a rollback",
   newImage: "Replaced by a new image",
+  migration: "Left by a migration",
   failover: "Left by a failover",
   clusterRestore: "Left by a restore of the cluster",
 };

@@ -3367,7 +3367,13 @@ export interface Trash {
   labels: Record<string, string>;
   revision: number;
   kind: string;
-  cause: "deleted" | "replaced" | "rollback" | "newImage" | "failover" | "clusterRestore";
+  cause: "deleted"
+    | "replaced"
+    | "rollback"
+    | "newImage"
+    | "migration"
+    | "failover"
+    | "clusterRestore";
   actor?: string;
   expiresAt?: string;
   awaits: string[];

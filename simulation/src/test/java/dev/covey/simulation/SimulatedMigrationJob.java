@@ -61,10 +61,13 @@ final class SimulatedMigrationJob implements OperationJob {
                 .filter(migration -> migration.operation().equals(context.operation()));
         boolean overdue = runs.merge(context.operation(), 1, Integer::sum) > MAX_RUNS;
         InstanceMigration.Phase phase = own.map(InstanceMigration::phase).orElse(InstanceMigration.Phase.COPYING);
-        if (phase == InstanceMigration.Phase.SUCCEEDED) {
+        if (phase == InstanceMigration.Phase.SUCCEEDED
+                && InstanceMigration.ofOperation(context.resources().view(), context.operation()).values().stream()
+                        .noneMatch(InstanceMigration::isActive)) {
             return "it has moved";
         }
-        if (own.filter(migration -> !migration.isActive()).isPresent()
+        if (own.filter(migration -> !migration.isActive() && phase != InstanceMigration.Phase.SUCCEEDED)
+                        .isPresent()
                 || (overdue && phase == InstanceMigration.Phase.COPYING)) {
             throw new ProblemException(new Problem.Failed("migration_failed", "The migration was aborted."));
         }
@@ -85,7 +88,13 @@ final class SimulatedMigrationJob implements OperationJob {
         try {
             if (!handedOver.contains(context.operation())
                     && source.isPresent()
-                    && source.get().volumes().handOver(MigrationSteps.instance(context), migration.number())) {
+                    && source.get()
+                            .volumes()
+                            .handOver(
+                                    InstanceMigration.ofOperation(
+                                                    context.resources().view(), context.operation())
+                                            .keySet(),
+                                    migration.number())) {
                 handedOver.add(context.operation());
             }
         } catch (InstanceException e) {

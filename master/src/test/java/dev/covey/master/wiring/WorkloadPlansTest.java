@@ -111,8 +111,8 @@ final class WorkloadPlansTest {
     @Test
     void aDrainSucceedsOnlyWhenAllThatCanMoveHasLeft() {
         assertThat(cluster.covey("node drain w1 --yes --no-wait").succeeded())
-                .contains("still has", "'vm'", "'cache'", "'db'", "'lock'", "'member'", "'shop'")
-                .doesNotContain("'blog'", "'pinned'", "'data'", "'wiki'");
+                .contains("still has", "'vm'", "'cache'", "'db'", "'wiki'", "'lock'", "'member'", "'shop'")
+                .doesNotContain("'blog'", "'pinned'", "'data'");
         AtomicLong seconds = new AtomicLong();
         Ended late = cluster.local.covey(
                 () -> cluster.now().plusSeconds(seconds.getAndIncrement()), "node", "drain", "w1", "--timeout=2s");

@@ -49,6 +49,8 @@ public record TrashSpec(
         ROLLBACK,
         /** A new image has replaced these files of a container. */
         NEW_IMAGE,
+        /** The copy that a migration has left on its source. */
+        MIGRATION,
         /** It has the writes that a replica lacked. */
         FAILOVER,
         /** A restored cluster continues from a newer copy. */

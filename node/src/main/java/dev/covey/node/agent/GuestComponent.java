@@ -268,7 +268,8 @@ public final class GuestComponent implements AgentProduct {
                         exits.runs(),
                         engines.volumes(),
                         replicator,
-                        transfers,
+                        transfers::open,
+                        context.clock(),
                         context.tasks(),
                         this::wake));
         return all;

@@ -373,7 +373,9 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
 
     @Override
     public void stop(String instance, int timeoutSeconds) {
-        put(instance, false, "stops");
+        if (containers.containsKey(instance)) {
+            put(instance, false, "stops");
+        }
     }
 
     @Override

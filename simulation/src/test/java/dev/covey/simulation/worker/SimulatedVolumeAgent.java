@@ -222,35 +222,47 @@ public final class SimulatedVolumeAgent implements StepLoop.Step {
     }
 
     /**
-     * Stops an instance and gives the target of its migration all of it. Returns false if either is not ready for that,
-     * or if the instance waits for a restart with a new image.
+     * Stops instances and gives the target of their migration all of them. Returns false if either is not ready for
+     * that, or if an instance waits for a restart with a new image.
      */
-    public boolean handOver(String instance, long migration) throws InstanceException {
-        Optional<InstanceItem> own = copying(InstanceReconciler.PREFIX + instance, migration);
-        Optional<SimulatedVolumeAgent> target =
-                own.flatMap(item -> peers.apply(item.getMigration().getTarget().getNode()));
-        Optional<InstanceItem> held =
-                target.flatMap(agent -> agent.copying(InstanceReconciler.HELD_PREFIX + instance, migration));
-        if (held.isEmpty()
-                || body.containers().needsNewRoot(own.get())
-                || own.get().getVolumesList().stream()
-                        .anyMatch(volume -> disk.get(volume.getCopy()).isEmpty())) {
+    public boolean handOver(Set<String> instances, long migration) throws InstanceException {
+        List<Move> moves =
+                instances.stream().flatMap(id -> move(id, migration).stream()).toList();
+        if (moves.size() < instances.size()) {
             return false;
         }
-        boolean running = body.containers().running().contains(instance);
-        body.containers().stop(instance, 0);
-        for (int i = 0; i < held.get().getVolumesCount(); i++) {
-            target.get()
-                    .disk
-                    .receive(
-                            held.get().getVolumes(i),
-                            disk.get(own.get().getVolumes(i).getCopy()).orElseThrow());
+        Set<String> running = Set.copyOf(body.containers().running());
+        instances.forEach(instance -> body.containers().stop(instance, 0));
+        for (Move move : moves) {
+            SimulatedVolumeAgent target = move.target();
+            for (int i = 0; i < move.held().getVolumesCount(); i++) {
+                target.disk.receive(
+                        move.held().getVolumes(i),
+                        disk.get(move.own().getVolumes(i).getCopy()).orElseThrow());
+            }
+            disk.sendOwnDisk(move.own(), target.disk);
+            target.body.containers().create(move.held());
+            target.marks.set(
+                    move.held(),
+                    running.contains(move.own().getId())
+                            ? InstanceMarks.Mark.RECEIVED
+                            : InstanceMarks.Mark.RECEIVED_STOPPED);
+            marks.set(move.own(), InstanceMarks.Mark.SENT);
         }
-        disk.sendOwnDisk(own.get(), target.get().disk);
-        target.get().body.containers().create(held.get());
-        target.get().marks.set(held.get(), running ? InstanceMarks.Mark.RECEIVED : InstanceMarks.Mark.RECEIVED_STOPPED);
-        marks.set(own.get(), InstanceMarks.Mark.SENT);
         return true;
+    }
+
+    /** An instance as this worker owns it, and as the target holds it. */
+    private record Move(InstanceItem own, SimulatedVolumeAgent target, InstanceItem held) {}
+
+    private Optional<Move> move(String instance, long migration) {
+        return copying(InstanceReconciler.PREFIX + instance, migration)
+                .filter(own -> !body.containers().needsNewRoot(own)
+                        && own.getVolumesList().stream()
+                                .allMatch(volume -> disk.get(volume.getCopy()).isPresent()))
+                .flatMap(own -> peers.apply(own.getMigration().getTarget().getNode())
+                        .flatMap(target -> target.copying(InstanceReconciler.HELD_PREFIX + instance, migration)
+                                .map(held -> new Move(own, target, held))));
     }
 
     private Optional<InstanceItem> copying(String key, long migration) {

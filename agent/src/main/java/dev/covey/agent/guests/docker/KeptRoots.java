@@ -17,7 +17,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +47,10 @@ final class KeptRoots implements RootTrash {
     private final Set<Path> named = ConcurrentHashMap.newKeySet();
 
     private volatile Set<Path> wanted = Set.of();
+
+    /** Where the files of the containers that have migrated away belong, by instance id. */
+    private volatile Map<String, List<Path>> migrated = Map.of();
+
     private volatile long incarnation;
 
     KeptRoots(DockerEngine.Storage storage, ContainerRoots roots, DockerNetworks networks, Clock clock) {
@@ -79,6 +85,11 @@ final class KeptRoots implements RootTrash {
                 .map(item -> file(item.getInstance(), item.getRoot()))
                 .collect(Collectors.toSet());
         named.addAll(wanted);
+        migrated = items.stream()
+                .filter(TrashedRootItem::getMigrated)
+                .collect(Collectors.groupingBy(
+                        TrashedRootItem::getInstance,
+                        Collectors.mapping(item -> file(item.getInstance(), item.getRoot()), Collectors.toList())));
     }
 
     /**
@@ -108,14 +119,21 @@ final class KeptRoots implements RootTrash {
         save(created.getId(), placeOf(created).orElseThrow());
     }
 
-    /** After a failover, they are a part of the container's first volume in the trash. */
     private Optional<Path> placeOf(InstanceItem created) {
+        return migrated.getOrDefault(created.getId(), List.of()).stream()
+                .filter(file -> !Files.exists(file))
+                .max(Comparator.naturalOrder())
+                .or(() -> inFailedOverVolume(created))
+                .or(() -> Optional.of(file(created)).filter(wanted::contains));
+    }
+
+    /** After a failover, they are a part of the container's first volume in the trash. */
+    private Optional<Path> inFailedOverVolume(InstanceItem created) {
         return created.getVolumesList().stream()
                 .filter(volume ->
                         !VolumeStore.isShared(volume) && created.getService().isEmpty())
                 .findFirst()
-                .flatMap(volume -> volumes.unsavedContainerFiles(volume, created.getId()))
-                .or(() -> Optional.of(file(created)).filter(wanted::contains));
+                .flatMap(volume -> volumes.unsavedContainerFiles(volume, created.getId()));
     }
 
     private void save(String instance, Path file) throws InstanceException {

@@ -27,9 +27,9 @@ final class RootSender implements AutoCloseable {
     private @Nullable RootChanges changes;
     private Duration firstPass = Duration.ZERO;
 
-    RootSender(DockerEngine engine, String instance, OutgoingMigration migration, Clock clock) {
+    RootSender(DockerEngine engine, OutgoingMigration migration, Clock clock) {
         this.engine = engine;
-        this.instance = instance;
+        this.instance = migration.instance().getId();
         this.migration = migration;
         this.clock = clock;
         this.root = engine.data().scratch(instance, ContainerData.ScratchFile.ROOT);

@@ -122,7 +122,7 @@ final class LifecycleEffects {
             }
             engine.start(one);
         } catch (InstanceException e) {
-            if (one.hasMachine() || runsNow()) {
+            if (one.hasMachine() || one.getMigration().getFollower() || runsNow()) {
                 throw e;
             }
             return refuse(String.valueOf(e.getMessage()));

@@ -14,11 +14,10 @@ public interface MigrationEngine {
     MigrationOffer offer(InstanceItem instance) throws InstanceException, IOException;
 
     /**
-     * Copies an instance and leaves it stopped or paused. After a failure, the reconciler's next step resumes or
-     * restarts it.
+     * Copies the instances and leaves them stopped or paused. After a failure, the reconciler's next step resumes or
+     * restarts them.
      */
-    void send(InstanceItem instance, MigrationOffer offer, OutgoingMigration migration)
-            throws InstanceException, IOException;
+    void send(OutgoingGroup group) throws InstanceException, IOException;
 
     /** Replaces what is left of the instance here with one that waits for the source's data. */
     Arrival receive(InstanceItem instance, MigrationOffer offer) throws InstanceException, IOException;

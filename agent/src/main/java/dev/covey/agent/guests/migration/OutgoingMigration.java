@@ -9,14 +9,15 @@ import dev.covey.agent.guests.volumes.DiskReader;
 import dev.covey.agent.guests.volumes.MirrorCheck;
 import dev.covey.agent.guests.volumes.RangeTransfer;
 import dev.covey.agent.guests.volumes.VolumeReplicator;
-import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.guests.volumes.WritePause;
 import dev.covey.agent.guests.watchdog.FreezeGuard;
 import dev.covey.agent.platform.requests.NodeReplyStream;
+import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.MigrationCommand;
+import dev.covey.wire.v1.MigrationOffer;
 import dev.covey.wire.v1.MigrationProgress;
 import dev.covey.wire.v1.MigrationRequest;
 import dev.covey.wire.v1.NodeReply;
@@ -53,6 +54,8 @@ public final class OutgoingMigration implements AutoCloseable {
 
     private final MigrationSender sender;
     private final InstanceItem instance;
+    private final MigrationOffer offer;
+    private final List<VolumeItem> localVolumes;
     private final Optional<VolumeReplicator.Claim> replicas;
 
     /** The changes since each volume was last sent, by its id, where they are known. */
@@ -67,29 +70,49 @@ public final class OutgoingMigration implements AutoCloseable {
     private final List<TaskRunner.Cancel> timers;
     private volatile String failure = "";
     private MigrationProgress.Stage stage = MigrationProgress.Stage.PREPARE;
+    private boolean finished;
     private long reportedAt;
     private long pausedAt;
     private @Nullable FreezeGuard guard;
 
-    OutgoingMigration(
-            MigrationSender sender,
+    /**
+     * An instance with its share of the work.
+     *
+     * @param localVolumes those of its volumes that the target does not see, and no other migration sends
+     * @param replicas the replicas that it updates, also for the containers that move with it
+     */
+    record Share(
             InstanceItem instance,
-            Optional<VolumeReplicator.Claim> replicas,
-            MigrationRequest request,
-            NodeReplyStream reply)
+            MigrationOffer offer,
+            List<VolumeItem> localVolumes,
+            Optional<VolumeReplicator.Claim> replicas) {}
+
+    OutgoingMigration(MigrationSender sender, Share share, MigrationRequest request, NodeReplyStream reply)
             throws IOException {
         this.sender = sender;
-        this.instance = instance;
-        this.replicas = replicas;
+        this.instance = share.instance();
+        this.offer = share.offer();
+        this.localVolumes = share.localVolumes();
+        this.replicas = share.replicas();
         this.request = request;
         this.reply = reply;
-        this.clock = sender.client().clock();
+        this.clock = sender.clock();
         this.reportedAt = clock.nanos();
         this.pausedAt = reportedAt;
         this.control = open(TransferRequest.newBuilder().setPurpose(TransferRequest.Purpose.MIGRATION));
         this.timers = List.of(
                 sender.tasks().every(PING_INTERVAL, this::ping),
                 sender.tasks().every(PING_INTERVAL, this::watchMasters));
+    }
+
+    /** Returns the instance that moves. */
+    public InstanceItem instance() {
+        return instance;
+    }
+
+    /** Returns the instance as it was described to the target. */
+    public MigrationOffer offer() {
+        return offer;
     }
 
     /** Returns the limits that the user has set. */
@@ -105,7 +128,7 @@ public final class OutgoingMigration implements AutoCloseable {
     }
 
     private TransferChannel connect(TransferEndpoint target, TransferRequest.Builder purpose) throws IOException {
-        TransferChannel channel = sender.client().open(target, purpose);
+        TransferChannel channel = sender.peers().open(target, purpose);
         channels.add(channel);
         if (!failure.isEmpty()) {
             channel.close();
@@ -113,13 +136,27 @@ public final class OutgoingMigration implements AutoCloseable {
         return channel;
     }
 
-    /** Has the target carry out a command. */
-    void command(MigrationCommand.Builder command) throws IOException {
+    /** Has the target get ready for the instance. */
+    void prepare() throws IOException {
+        command(MigrationCommand.newBuilder().setPrepare(offer));
+    }
+
+    /** Has the target complete the instance. It answers no ping afterwards. */
+    void finish() throws IOException {
+        command(MigrationCommand.newBuilder().setFinish(true));
+        finished = true;
+    }
+
+    private void command(MigrationCommand.Builder command) throws IOException {
         commands.lock();
         try {
             control.readTimeout(command.hasPing() ? PING_TIMEOUT : COMMAND_TIMEOUT);
             control.send(command.build());
             control.awaitSuccess();
+        } catch (IOException e) {
+            // Recorded before the next ping can fail too, and hide the cause.
+            fail(command.hasPing() ? "The target stopped responding." : TaskException.reason(e));
+            throw e;
         } finally {
             commands.unlock();
         }
@@ -129,7 +166,7 @@ public final class OutgoingMigration implements AutoCloseable {
         try {
             command(MigrationCommand.newBuilder().setPing(true));
         } catch (IOException e) {
-            fail("The target stopped responding.");
+            // The next check throws it.
         }
     }
 
@@ -147,7 +184,7 @@ public final class OutgoingMigration implements AutoCloseable {
 
     /** Throws if the migration cannot succeed any more. */
     public void check() throws IOException {
-        if (!failure.isEmpty() || Thread.currentThread().isInterrupted()) {
+        if (!finished && (!failure.isEmpty() || Thread.currentThread().isInterrupted())) {
             throw new IOException(failure.isEmpty() ? "The source is shutting down." : failure);
         }
     }
@@ -203,11 +240,9 @@ public final class OutgoingMigration implements AutoCloseable {
         return clock.since(pausedAt).toMillis();
     }
 
-    /** Returns the instance's volumes that the target does not see. */
+    /** Returns the volumes that it sends. */
     public List<VolumeItem> localVolumes() {
-        return instance.getVolumesList().stream()
-                .filter(volume -> !VolumeStore.isShared(volume))
-                .toList();
+        return localVolumes;
     }
 
     /** Sends the volumes' snapshots, oldest first, each as its difference from the one before. */
@@ -236,20 +271,24 @@ public final class OutgoingMigration implements AutoCloseable {
 
     /** Returns whether the target continues from the volumes' replicas, which {@link #updateReplicas} keeps valid. */
     public boolean isOntoReplicas() {
-        return replicas.isPresent();
+        return instance.getMigration().getOntoReplicas();
     }
 
     /** Replicates the volumes once, and returns the bytes of data that it has sent. */
     public long updateReplicas(WritePause pause) throws IOException {
-        long largest =
-                localVolumes().stream().mapToLong(VolumeItem::getSize).max().orElse(0);
+        long largest = replicas.orElseThrow().volumes().stream()
+                .mapToLong(VolumeItem::getSize)
+                .max()
+                .orElse(0);
         return replicas.orElseThrow().send(this::connect, pause, paced("The replicas", largest));
     }
 
     /** Sends what differs between the volumes and their copies, and returns its size in bytes. */
     public long sendVolumes() throws IOException {
         if (isOntoReplicas()) {
-            return updateReplicas(sender.volumes().pauseOf(localVolumes()));
+            return replicas.isEmpty()
+                    ? 0
+                    : updateReplicas(sender.volumes().pauseOf(replicas.get().volumes()));
         }
         long sent = 0;
         for (VolumeItem volume : localVolumes()) {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.migration.MigrationEngine;
+import dev.covey.agent.guests.migration.OutgoingGroup;
 import dev.covey.agent.guests.migration.OutgoingMigration;
 import dev.covey.agent.guests.transfer.TransferChannel;
 import dev.covey.agent.guests.volumes.VolumeStore;
@@ -74,14 +75,15 @@ public record MachineMigration(QemuEngine engine, ImageFetcher images) implement
     }
 
     @Override
-    public void send(InstanceItem instance, MigrationOffer offer, OutgoingMigration migration) throws IOException {
-        if (!offer.getRunning()) {
+    public void send(OutgoingGroup group) throws IOException {
+        OutgoingMigration migration = group.members().getFirst(); // a machine shares no volume
+        if (!migration.offer().getRunning()) {
             migration.stage(
                     MigrationProgress.Stage.DISKS,
                     "Sent %d MiB, whose checksums match.".formatted(migration.sendVolumes() >> 20));
             return;
         }
-        QemuMachine machine = engine.existing(instance.getId());
+        QemuMachine machine = engine.existing(migration.instance().getId());
         machine.needsRecovery(true);
         migration.guardWith(MachineResumer.guard(machine));
         try (QmpSession monitor = machine.monitor()) {

@@ -319,6 +319,11 @@ public final class VolumeReplicator {
             this.schedule = Schedule.of(group);
         }
 
+        /** Returns the volumes whose replicas it updates. */
+        public List<VolumeItem> volumes() {
+            return group.volumes();
+        }
+
         private void send() throws IOException {
             send(store.pauseOf(group.volumes()));
         }

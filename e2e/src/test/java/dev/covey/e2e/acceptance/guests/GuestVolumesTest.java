@@ -209,6 +209,44 @@ final class GuestVolumesTest {
     }
 
     @Test
+    @Order(6)
+    void containersThatShareAVolumeMoveTogetherAndTheirOldCopiesGoToTheTrash() {
+        GuestLab lab = CLUSTER.get();
+        List<String> names = List.of("writer", "shipper");
+        lab.covey("volume create joint --size 300M --on master");
+        for (String name : names) {
+            lab.covey("instance create %s --image web --memory 64M --volume joint:/joint -- /bin/sh -c '%s'"
+                    .formatted(
+                            name,
+                            "trap \"echo %s >>/joint/last; exit\" TERM; while :; do sleep 1; done".formatted(name)));
+            lab.exec(name, "echo old >/own");
+        }
+
+        assertThat(lab.covey("instance migrate shipper two")).contains("shipper and 1 more on two");
+
+        for (String name : names) {
+            assertThat(lab.workerOf(name)).isEqualTo("two");
+            assertThat(lab.exec(name, "cat /own /joint/last; echo new >/own").lines())
+                    .containsExactlyInAnyOrder("old", "writer", "shipper");
+        }
+        lab.covey("instance migrate writer master");
+        assertThat(lab.exec("writer", "cat /own")).isEqualTo("new");
+        assertThat(lab.covey("trash list")).contains("joint-before-migration-");
+        String first = lab.covey("trash list")
+                .lines()
+                .filter(line -> line.contains("writer-before-migration-"))
+                .map(line -> line.replaceFirst(".*(writer-before-migration-\\w+).*", "$1"))
+                .filter(entry -> lab.covey("trash show " + entry).contains("master"))
+                .findFirst()
+                .orElseThrow();
+        lab.covey("trash restore " + first);
+        lab.covey("instance restart writer");
+        assertThat(lab.awaitExec("writer", "cat /own")).isEqualTo("old");
+        Stream.of("instance delete writer", "instance delete shipper", "volume delete joint")
+                .forEach(lab::covey);
+    }
+
+    @Test
     @Order(7)
     void newVolumesGetTheFilesThatTheyCover() {
         GuestLab lab = CLUSTER.get();

@@ -261,7 +261,8 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                     spec.options().machine().map(GuestItemBuilder::machine).orElse(MachineItem.getDefaultInstance()));
         }
         Optional<InstanceMigration> migration = InstanceMigration.of(resources.view(), instance.id());
-        migration.ifPresent(latest -> item.setMigration(migration(latest)));
+        migration.ifPresent(
+                latest -> item.setMigration(migration(latest).setFollower(latest.isFollower(instance.id()))));
         try {
             addVolumes(item, spec, node, migration.filter(InstanceMigration::isActive));
             addSettings(item, instance, node);
@@ -300,7 +301,7 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                 .build();
     }
 
-    private MigrationItem migration(InstanceMigration migration) {
+    private MigrationItem.Builder migration(InstanceMigration migration) {
         MigrationItem.Builder item = MigrationItem.newBuilder()
                 .setNumber(migration.number())
                 .setAbandoned(migration.phase() == InstanceMigration.Phase.ABANDONED);
@@ -313,7 +314,7 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                     .setOntoReplicas(migration.ontoReplicas());
             endpoint(migration.target(), migration.source()).ifPresent(item::setTarget);
         }
-        return item.build();
+        return item;
     }
 
     private void addVolumes(

@@ -59,11 +59,12 @@ public record InstanceAssignments(DispatchContext context) implements Assignment
         return List.of(key.toString(), GuestItemBuilder.MIGRATION + key.id(), GuestItemBuilder.STANDBY + key.id());
     }
 
-    /** A worker that learns of a new image must know by then that the trash wants the old files. */
+    /**
+     * A worker that learns of a new image or a finished migration must know by then that the trash wants the old files.
+     */
     @Override
     public List<Key> affected(Resources resources, Key key) {
         Stream<Key> entries = resources.get(GuestKinds.WORKER_INSTANCE, key.id()).stream()
-                .filter(instance -> !instance.spec().options().root().isEmpty())
                 .flatMap(instance -> TrashRows.entriesWith(resources, instance.key()))
                 .map(Resource::key);
         return Stream.concat(entries, withVolumes(resources, key.id()).stream()).toList();

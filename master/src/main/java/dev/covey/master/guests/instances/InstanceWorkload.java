@@ -44,8 +44,8 @@ public enum InstanceWorkload implements WorkloadKind {
             "Singleton that shares a volume",
             new WorkloadOutcomes(
                     Shared.RUNS,
-                    Shared.RESTARTS,
-                    Shared.STAYS,
+                    "Migrates first like a singleton with volumes, if all containers that share them can. Otherwise it is shut down and waits for the node.",
+                    "Migrates together with all containers that share its volumes. It stays if one of them is pinned or no singleton, or if no worker fits.",
                     Shared.BLOCKS,
                     "Fails over like a singleton with volumes, but only together with all containers that share them.",
                     Shared.RESTORED)),
@@ -109,7 +109,9 @@ public enum InstanceWorkload implements WorkloadKind {
                     case KEEP_MACHINE -> !instance.spec().options().volumes().isEmpty();
                     case SINGLETON_WITH_VOLUMES, SINGLETON_WITHOUT_VOLUMES -> true;
                     case REPLICA -> instance.spec().running();
-                    case KEEP_CONTAINER, SINGLETON_SHARING_VOLUMES, PINNED -> false;
+                    case SINGLETON_SHARING_VOLUMES ->
+                        SharingGroup.of(resources, instance).follows(resources, instance.id());
+                    case KEEP_CONTAINER, PINNED -> false;
                 })
                 .map(Resource::name);
     }

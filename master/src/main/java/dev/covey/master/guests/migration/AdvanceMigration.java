@@ -2,6 +2,7 @@ package dev.covey.master.guests.migration;
 
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.placement.SharingGroup;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
@@ -18,7 +19,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Moves an operation's migration to a phase: begins, commits or aborts it.
+ * Moves an operation's migration to a phase: begins, commits or aborts it. Each container that shares a volume with the
+ * instance has a record of its own, and all of those change together.
  *
  * @param instance its id
  * @param operation its id
@@ -54,39 +56,41 @@ record AdvanceMigration(String instance, String operation, InstanceMigration.Pha
         StoreView view = context.resources().view();
         var found = context.resources().require(GuestKinds.WORKER_INSTANCE, instance);
         TransactionBuilder builder = context.newTransaction();
-        Optional<InstanceMigration> copying = InstanceMigration.of(view, instance)
-                .filter(migration -> migration.operation().equals(operation)
-                        && migration.phase() == InstanceMigration.Phase.COPYING);
         if (phase == InstanceMigration.Phase.COPYING) {
-            begin(context, found, builder).write(view, instance, builder);
-        } else if (copying.isPresent()) {
-            copying.get().in(phase, context.now(), "").write(view, instance, builder);
+            begin(context, found, builder);
+        } else {
+            Map<String, InstanceMigration> copying = InstanceMigration.ofOperation(view, operation);
+            boolean broken = copying.values().removeIf(each -> each.phase() != InstanceMigration.Phase.COPYING);
+            InstanceMigration.Phase next = broken ? InstanceMigration.Phase.ABORTED : phase;
+            copying.forEach((id, each) -> each.in(next, context.now(), "").write(view, id, builder));
         }
         return CommandPlan.of(builder, found.key(), "name " + found.name());
     }
 
-    private InstanceMigration begin(
+    private void begin(
             CommandContext context, Resource<WorkerInstanceSpec, InstanceStatus> found, TransactionBuilder builder) {
         Resources resources = context.resources();
-        InstanceMigration.requireNone(resources, found, builder);
-        String node = new MigrationChecks(resources, found).target(target);
-        String status = found.key().statusRow();
-        builder.expect(found.key().specRow(), found.revision())
-                .expect(status, resources.view().get(status).orElseThrow().modRevision());
-        long number = InstanceMigration.of(resources.view(), instance)
-                        .map(InstanceMigration::number)
-                        .orElse(0L)
-                + 1;
-        boolean ontoReplicas =
-                new MigrationChecks(resources, found).usableReplicas().equals(Optional.of(node));
+        StoreView view = resources.view();
+        var checks = new MigrationChecks(resources, found);
+        SharingGroup group = checks.group();
+        group.members().forEach(member -> InstanceMigration.requireNone(resources, member, builder));
+        String node = checks.target(target);
+        // Each member's number must rise, and the copies are named after it.
+        long number = 1
+                + group.members().stream()
+                        .flatMap(member -> InstanceMigration.of(view, member.id()).stream())
+                        .mapToLong(InstanceMigration::number)
+                        .max()
+                        .orElse(0);
+        boolean ontoReplicas = checks.usableReplicas().equals(Optional.of(node));
         Map<String, InstanceMigration.Copies> copies = new TreeMap<>();
-        for (PlacedVolume volume : PlacedVolume.attachedTo(resources, found.spec())) {
+        for (PlacedVolume volume : group.volumes()) {
             builder.expect(volume.resource().key().specRow(), volume.resource().revision());
             String copy = volume.location().copy();
             String other = ontoReplicas ? volume.replicaCopy() : "%s-m%d%.8s".formatted(volume.id(), number, operation);
             copies.put(volume.id(), new InstanceMigration.Copies(copy, volume.isShared() ? copy : other));
         }
-        return new InstanceMigration(
+        var migration = new InstanceMigration(
                 number,
                 operation,
                 found.status().orElseThrow().node(),
@@ -95,6 +99,13 @@ record AdvanceMigration(String instance, String operation, InstanceMigration.Pha
                 phase,
                 context.now(),
                 "",
-                ontoReplicas);
+                ontoReplicas,
+                Optional.of(group.leader().id()).filter(_ -> !group.isAlone()));
+        for (var member : group.members()) {
+            String status = member.key().statusRow();
+            builder.expect(member.key().specRow(), member.revision())
+                    .expect(status, view.get(status).orElseThrow().modRevision());
+            migration.write(view, member.id(), builder);
+        }
     }
 }

@@ -1,7 +1,7 @@
 package dev.covey.master.guests.migration;
 
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.placement.SharingGroup;
 import dev.covey.master.guests.scheduler.CandidateNode;
 import dev.covey.master.guests.scheduler.ResourceRequirements;
 import dev.covey.master.guests.scheduler.WorkerInventory;
@@ -26,8 +26,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Decides from the store alone whether an instance can migrate, and where to. */
-record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+/** Decides from the store alone whether an instance can migrate with those that share its volumes, and where to. */
+record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> instance, SharingGroup group) {
+    MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        this(resources, instance, SharingGroup.of(resources, instance));
+    }
 
     /**
      * Returns the id of the target, or throws a conflict with the reason why there is none.
@@ -37,15 +40,11 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
     String target(String requested) {
         String source = requireMovable();
         WorkerInventory workers = WorkerInventory.without(resources, instance.id());
-        // A migration to a named worker moves the instance's pin with it.
-        InstanceSpec.Placement placement = instance.spec().placement();
-        WorkerInstanceSpec spec = requested.isEmpty()
-                ? instance.spec()
-                : instance.spec()
-                        .with(new InstanceSpec.Placement(
-                                "", placement.zone(), placement.apart(), placement.together(), ""));
-        ResourceRequirements need = workers.needToMigrate(spec);
-        ResourceRequirements besideReplicas = workers.needBesideReplicas(spec);
+        List<WorkerInstanceSpec> specs = group.members().stream()
+                .map(member -> requested.isEmpty() ? member.spec() : unpinned(member.spec()))
+                .toList();
+        List<ResourceRequirements> need = workers.needsToMigrate(specs, false);
+        List<ResourceRequirements> besideReplicas = workers.needsToMigrate(specs, true);
         if (requested.isEmpty()) {
             Set<String> unfit = resources.view().ids(CoreKinds.NODE).stream()
                     .filter(node ->
@@ -67,13 +66,10 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
             }
             // Otherwise the replica should not end up on the source, which is often being taken out of service.
             Set<String> avoided = new HashSet<>(unfit);
-            PlacedVolume.attachedTo(resources, spec)
-                    .forEach(volume -> volume.replicaNode().ifPresent(avoided::add));
-            return workers.scheduler()
-                    .place(need.failedOn(avoided))
-                    .map(CandidateNode::id)
+            group.volumes().forEach(volume -> volume.replicaNode().ifPresent(avoided::add));
+            return place(workers, need, avoided)
                     .or(() -> replicas)
-                    .or(() -> workers.scheduler().place(need.failedOn(unfit)).map(CandidateNode::id))
+                    .or(() -> place(workers, need, unfit))
                     .orElseThrow(() -> refusal("no other worker can take it. Name one to see why"));
         }
         Resource<NodeSpec, NodeStatus> target = resources.find(CoreKinds.NODE, requested);
@@ -89,12 +85,25 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
         return target.id();
     }
 
+    /** A migration to a named worker moves the instance's pin with it. */
+    private static WorkerInstanceSpec unpinned(WorkerInstanceSpec spec) {
+        InstanceSpec.Placement old = spec.placement();
+        return spec.with(new InstanceSpec.Placement("", old.zone(), old.apart(), old.together(), ""));
+    }
+
+    private static Optional<String> place(
+            WorkerInventory workers, List<ResourceRequirements> all, Set<String> without) {
+        return workers.scheduler()
+                .placeTogether(all.stream().map(each -> each.failedOn(without)).toList())
+                .map(CandidateNode::id);
+    }
+
     /**
      * Returns the id of the worker on which a migration can continue from the replicas of all local volumes. LVM and
      * ZFS receive a snapshot only through the volume's own copy, which would spoil a replica.
      */
     Optional<String> usableReplicas() {
-        List<Optional<String>> nodes = PlacedVolume.attachedTo(resources, instance.spec()).stream()
+        List<Optional<String>> nodes = group.volumes().stream()
                 .filter(volume -> !volume.isShared())
                 .map(volume -> volume.replicaNode()
                         .filter(_ -> volume.snapshots().isEmpty()
@@ -107,24 +116,38 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
         return nodes.size() == 1 ? nodes.getFirst() : Optional.empty();
     }
 
+    /** Returns the id of the source. */
     private String requireMovable() {
-        if (instance.spec().kind() == InstanceClass.REPLICA) {
-            throw refusal("it is a replica, which a drain replaces instead");
-        }
-        if (!instance.spec().keepsData()) {
-            throw refusal("it runs a job or a release command, which must not be interrupted");
-        }
-        for (PlacedVolume volume : PlacedVolume.attachedTo(resources, instance.spec())) {
-            volume.usersBeside(resources, instance.id()).stream().findFirst().ifPresent(other -> {
-                throw refusal("it shares volume '%s' with instance '%s'".formatted(volume.name(), other.name()));
+        group.whyUnmovable(resources).ifPresent(why -> {
+            throw refusal(why);
+        });
+        for (var member : group.members()) {
+            whyNotMovable(member).ifPresent(why -> {
+                throw refusal(
+                        member.id().equals(instance.id())
+                                ? "it " + why
+                                : "it shares data with instance '%s', which %s".formatted(member.name(), why));
             });
         }
-        InstanceStatus status = instance.status()
+        group.volumes().forEach(VolumeChecks::requireReady);
+        return instance.status().orElseThrow().node();
+    }
+
+    private Optional<String> whyNotMovable(Resource<WorkerInstanceSpec, InstanceStatus> member) {
+        if (member.spec().kind() == InstanceClass.REPLICA) {
+            return Optional.of("is a replica, which a drain replaces instead");
+        }
+        if (!member.spec().keepsData()) {
+            return Optional.of("runs a job or a release command, which must not be interrupted");
+        }
+        boolean settled = member.status()
                 .filter(each ->
                         each.state() == InstanceStatus.State.RUNNING || each.state() == InstanceStatus.State.STOPPED)
-                .orElseThrow(() -> refusal("it is neither running nor stopped. See 'covey" + " instance list'"));
-        PlacedVolume.attachedTo(resources, instance.spec()).forEach(VolumeChecks::requireReady);
-        return status.node();
+                .map(InstanceStatus::node)
+                .filter(node -> instance.status().map(InstanceStatus::node).equals(Optional.of(node)))
+                .isPresent();
+        return Optional.of("is neither running nor stopped. See 'covey instance list'")
+                .filter(_ -> !settled);
     }
 
     /** Returns why the memory of a running virtual machine cannot be loaded on the target. */

@@ -13,6 +13,7 @@ import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.MigrationProgress;
@@ -21,6 +22,7 @@ import dev.covey.wire.v1.NodeRequest;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -120,6 +122,9 @@ public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, 
                         .setInstance(asked(context).instance())
                         .setMigration(MigrationRequest.newBuilder()
                                 .setNumber(migration.number())
+                                .addAllCompanions(all(context).keySet().stream()
+                                        .filter(id -> !id.equals(asked(context).instance()))
+                                        .toList())
                                 .setMaxBytesPerSecond(
                                         asked(context).maxBytesPerSecond().orElse(0L))
                                 .setMaxPauseSeconds(
@@ -164,22 +169,15 @@ public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, 
                     own(context).orElseThrow(() -> failed("The instance was deleted or migrated again."));
             var instance = context.resources()
                     .require(GuestKinds.INSTANCE, asked(context).instance());
-            if (!migration.isActive() && migration.phase() != InstanceMigration.Phase.SUCCEEDED) {
-                throw failed("The migration was aborted. " + migration.why());
+            Map<String, InstanceMigration> all = all(context);
+            if (all.values().stream().noneMatch(InstanceMigration::isActive)) {
+                return outcome(context.resources(), instance.name(), migration, all);
             }
-            if (migration.phase() == InstanceMigration.Phase.SUCCEEDED) {
-                return "instance %s on %s"
-                        .formatted(
-                                instance.name(),
-                                context.resources()
-                                        .get(CoreKinds.NODE, migration.target())
-                                        .map(Resource::name)
-                                        .orElse(""));
-            }
-            if (migration.phase() == InstanceMigration.Phase.SWITCHED
-                    && instance.status()
-                            .filter(status -> status.state() == InstanceStatus.State.UNREACHABLE)
-                            .isPresent()) {
+            if (all.entrySet().stream()
+                    .filter(each -> each.getValue().phase() == InstanceMigration.Phase.SWITCHED)
+                    .flatMap(each -> context.resources().get(GuestKinds.INSTANCE, each.getKey()).stream())
+                    .flatMap(member -> member.status().stream())
+                    .anyMatch(status -> status.state() == InstanceStatus.State.UNREACHABLE)) {
                 throw failed("The target stopped responding after the switch. The source keeps its copy"
                         + " until the target reports whether it has started the instance.");
             }
@@ -188,6 +186,40 @@ public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, 
             }
             pause.accept(POLL_INTERVAL);
         }
+    }
+
+    /** Returns the result of an ended migration, or throws why an instance does not run on the target. */
+    private static String outcome(
+            Resources resources, String name, InstanceMigration own, Map<String, InstanceMigration> all) {
+        String target =
+                resources.get(CoreKinds.NODE, own.target()).map(Resource::name).orElse("");
+        if (own.phase() != InstanceMigration.Phase.SUCCEEDED) {
+            throw failed("The migration was aborted. "
+                    + all.values().stream()
+                            .map(InstanceMigration::why)
+                            .filter(why -> !why.isEmpty())
+                            .findFirst()
+                            .orElse(""));
+        }
+        all.forEach((id, migration) -> {
+            if (!migration.why().isEmpty()) {
+                throw failed("Instance '%s' has moved to '%s', but does not run there. %s"
+                        .formatted(
+                                resources
+                                        .get(GuestKinds.INSTANCE, id)
+                                        .map(Resource::name)
+                                        .orElse(id),
+                                target,
+                                migration.why()));
+            }
+        });
+        return all.size() == 1
+                ? "instance %s on %s".formatted(name, target)
+                : "instance %s and %d more on %s".formatted(name, all.size() - 1, target);
+    }
+
+    private static Map<String, InstanceMigration> all(JobContext context) {
+        return InstanceMigration.ofOperation(context.resources().view(), context.operation());
     }
 
     private static ProblemException failed(String why) {

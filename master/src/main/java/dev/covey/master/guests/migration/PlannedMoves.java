@@ -48,7 +48,7 @@ record PlannedMoves(Resources resources, Resource<NodeSpec, NodeStatus> node) {
         return node.status().flatMap(NodeStatus::absence).equals(Optional.of(PlannedAbsence.EVACUATION));
     }
 
-    /** Returns the instances on the worker that should leave it. One that is pinned or shares a volume never does. */
+    /** Returns the instances that should leave the worker. A leader stands for all that share its volumes. */
     List<Resource<WorkerInstanceSpec, InstanceStatus>> leaving() {
         return resources.list(GuestKinds.WORKER_INSTANCE).stream()
                 .filter(instance -> instance.status()
@@ -57,8 +57,13 @@ record PlannedMoves(Resources resources, Resource<NodeSpec, NodeStatus> node) {
                 .filter(instance -> instance.spec().placement().node().isEmpty()
                         && instance.spec().keepsData())
                 .filter(this::shouldLeave)
-                .filter(instance -> SharingGroup.of(resources, instance).isAlone())
+                .filter(this::leads)
                 .toList();
+    }
+
+    private boolean leads(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        SharingGroup group = SharingGroup.of(resources, instance);
+        return group.leader().id().equals(instance.id()) && group.follows(resources, instance.id());
     }
 
     /** A container of class keep stays, because moving it would stop it. */

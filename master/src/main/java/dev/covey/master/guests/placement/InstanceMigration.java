@@ -14,6 +14,8 @@ import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -24,10 +26,12 @@ import java.util.stream.Collectors;
  * @param operation id of the operation that runs it
  * @param source id of the worker that the instance leaves
  * @param target id of the worker that it moves to
- * @param copies by volume id
+ * @param copies by volume id, also of the containers that move with it
  * @param at when it reached its phase
- * @param why the reason for an abort, if the operation does not know it
+ * @param why the reason for an abort, if the operation does not know it, or why the instance does not run on the target
  * @param ontoReplicas whether the copies on the target are the volumes' replicas
+ * @param leader id of the member of a {@link SharingGroup} that switches first, with the volumes of all; empty for an
+ *     instance that moves alone
  */
 @StoredAt(InstanceMigration.PREFIX)
 public record InstanceMigration(
@@ -39,7 +43,8 @@ public record InstanceMigration(
         Phase phase,
         Instant at,
         String why,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean ontoReplicas) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean ontoReplicas,
+        Optional<String> leader) {
 
     /** The prefix of all these rows. */
     public static final String PREFIX = "e/migration/";
@@ -122,6 +127,19 @@ public record InstanceMigration(
         return phase.compareTo(Phase.SUCCEEDED) < 0;
     }
 
+    /** Returns whether another instance decides where the volumes of the one with this id are. */
+    public boolean isFollower(String instance) {
+        return leader.filter(id -> !id.equals(instance)).isPresent();
+    }
+
+    /** Returns the migrations that an operation has begun and no later one has replaced, by instance id. */
+    public static SortedMap<String, InstanceMigration> ofOperation(StoreView view, String operation) {
+        SortedMap<String, InstanceMigration> all = new TreeMap<>();
+        view.list(PREFIX).forEach(row -> all.put(row.id(), row.decode(InstanceMigration.class)));
+        all.values().removeIf(migration -> !migration.operation.equals(operation));
+        return all;
+    }
+
     /** Returns the id of the worker that holds the instance without owning it. */
     public String standby() {
         return phase == Phase.SWITCHED ? source : target;
@@ -139,6 +157,7 @@ public record InstanceMigration(
 
     /** Returns a copy in another phase. */
     public InstanceMigration in(Phase next, Instant now, String reason) {
-        return new InstanceMigration(number, operation, source, target, copies, next, now, reason, ontoReplicas);
+        return new InstanceMigration(
+                number, operation, source, target, copies, next, now, reason, ontoReplicas, leader);
     }
 }

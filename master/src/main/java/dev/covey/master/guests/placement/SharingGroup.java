@@ -1,5 +1,6 @@
 package dev.covey.master.guests.placement;
 
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Resource;
 import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceOptions;
@@ -15,12 +16,15 @@ import java.util.Set;
 
 /**
  * An instance and the containers that share a volume with it, directly or through others. Their data belongs together,
- * so they have common snapshots, and they fail over together or not at all (decision 122).
+ * so they have common snapshots, and they migrate and fail over together or not at all (decision 122).
  *
  * @param members at least one, ordered by id
  * @param volumes those of all members, each once; the order is the same for every member
  */
 public record SharingGroup(List<Resource<WorkerInstanceSpec, InstanceStatus>> members, List<PlacedVolume> volumes) {
+
+    /** One transaction begins the migrations of all members. */
+    private static final int MAX_MIGRATING = 20;
 
     /** Copies the lists. */
     public SharingGroup {
@@ -67,6 +71,30 @@ public record SharingGroup(List<Resource<WorkerInstanceSpec, InstanceStatus>> me
     /** Returns whether a member should run. The stopped ones then fail over with it. */
     public boolean shouldRun() {
         return members.stream().anyMatch(member -> member.spec().running());
+    }
+
+    /** Returns the member whose start on the target proves a migration. */
+    public Resource<WorkerInstanceSpec, InstanceStatus> leader() {
+        return members.stream()
+                .filter(member -> member.spec().running())
+                .findFirst()
+                .orElse(members.getFirst());
+    }
+
+    /** Returns why the members cannot migrate together, as a clause; empty if they can. */
+    public Optional<String> whyUnmovable(Resources resources) {
+        if (members.size() > MAX_MIGRATING || volumes.size() > InstanceOptions.MAX_VOLUMES) {
+            return Optional.of("at most %d containers with %d volumes can move together"
+                    .formatted(MAX_MIGRATING, InstanceOptions.MAX_VOLUMES));
+        }
+        // A worker of release 0.2.0 would leave all but one of them running.
+        return Optional.of("containers that share a volume can move only after 'covey upgrade finalize'")
+                .filter(_ -> !isAlone() && !FeatureLevel.isKnownToReach(resources.view(), 3));
+    }
+
+    /** Returns whether a drain or a reboot may move it with the member of this id. */
+    public boolean follows(Resources resources, String instance) {
+        return whyHeld(instance).isEmpty() && whyUnmovable(resources).isEmpty();
     }
 
     /** Returns why the others keep a member from failing over, in words that follow "because"; empty if they do not. */

@@ -15,6 +15,7 @@ import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.guests.storage.VolumeStatus;
+import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -119,22 +121,36 @@ public final class VolumeStatusPlanner {
         }
     }
 
-    /**
-     * Puts an instance's volumes on its worker.
-     *
-     * @param migrated the copies that a migration has just handed over, by volume id
-     */
-    public void follow(WorkerInstanceSpec instance, InstanceStatus status, Map<String, String> migrated) {
+    /** Continues volumes from the copies that a migration hands to a worker, given by volume id. */
+    public void handOver(String node, Map<String, String> copies) {
+        new TreeMap<>(copies)
+                .forEach((id, copy) -> write(PlacedVolume.find(resources, id).migratedTo(node, copy)));
+    }
+
+    /** Puts the copies on a migration's source into the trash, unless they have become replicas. */
+    public void keepSourceCopies(InstanceMigration migration) {
+        new TreeMap<>(migration.copies()).forEach((id, copies) -> {
+            PlacedVolume volume = PlacedVolume.find(resources, id);
+            if (!migration.ontoReplicas()
+                    && !volume.isShared()
+                    && resources.exists(CoreKinds.NODE, migration.source())) {
+                var _ = keep(
+                        volume,
+                        new VolumeSpec.Origin(migration.source(), "", copies.source()),
+                        TrashSpec.TrashCause.MIGRATION);
+            }
+        });
+    }
+
+    /** Puts an instance's volumes on its worker. */
+    public void follow(WorkerInstanceSpec instance, InstanceStatus status) {
         String node = status.node();
         for (PlacedVolume volume : PlacedVolume.attachedTo(resources, instance)) {
             if (planned.containsKey(volume.id())) {
                 continue;
             }
             noteWrites(instance, status, volume);
-            String copy = migrated.get(volume.id());
-            if (copy != null) {
-                write(volume.migratedTo(node, copy));
-            } else if (volume.location().node().equals(node) || staysWithOthers(instance, volume, node)) {
+            if (volume.location().node().equals(node) || staysWithOthers(instance, volume, node)) {
                 write(volume);
             } else {
                 moveTo(volume, node);
@@ -345,7 +361,7 @@ public final class VolumeStatusPlanner {
 
     /** Puts a copy that another one has superseded into the trash as a volume, and returns its name. */
     private String keep(PlacedVolume volume, VolumeSpec.Origin copy, TrashSpec.TrashCause cause) {
-        String suffix = cause == TrashSpec.TrashCause.FAILOVER ? "before-failover" : "before-restore";
+        String suffix = "before-" + (cause == TrashSpec.TrashCause.CLUSTER_RESTORE ? "restore" : EnumNames.of(cause));
         String id = context.id("%s %s %s %s".formatted(suffix, volume.id(), copy.node(), copy.copy()));
         String name =
                 "%s-%s-%s".formatted(DisplayNames.prefix(volume.name(), 36), suffix, id.substring(id.length() - 8));

@@ -65,6 +65,13 @@ public final class Scheduler {
                 .orElse("No single worker can take all containers that share its volumes.");
     }
 
+    /** Explains why a worker cannot take all of some instances; empty if it can. */
+    public Optional<String> whyNotOn(String node, List<ResourceRequirements> all) {
+        return Stream.concat(all.stream(), Stream.of(sum(all)))
+                .flatMap(each -> whyNotOn(node, each).stream())
+                .findFirst();
+    }
+
     private static ResourceRequirements sum(List<ResourceRequirements> all) {
         return all.stream().reduce(ResourceRequirements::withRoomFor).orElseThrow();
     }

@@ -18,10 +18,12 @@ import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -105,14 +107,21 @@ public final class WorkerInventory {
         return need(instance, (volume, node) -> volume.canFailOverTo(resources.view(), node), _ -> false);
     }
 
+    /**
+     * Returns what the target of a migration must offer to each of some instances. A shared volume counts once.
+     *
+     * @param besideReplicas whether it is the worker of the volumes' replicas, which have their room already
+     */
+    public List<ResourceRequirements> needsToMigrate(List<WorkerInstanceSpec> instances, boolean besideReplicas) {
+        Set<String> counted = new HashSet<>();
+        return instances.stream()
+                .map(each -> need(each, PlacedVolume::hasPoolOn, volume -> !besideReplicas && counted.add(volume.id())))
+                .toList();
+    }
+
     /** Returns what the target of a migration must offer, including room for the volumes. */
     public ResourceRequirements needToMigrate(WorkerInstanceSpec instance) {
         return need(instance, PlacedVolume::hasPoolOn, _ -> true);
-    }
-
-    /** The same for the worker of the volumes' replicas, which have their room already. */
-    public ResourceRequirements needBesideReplicas(WorkerInstanceSpec instance) {
-        return need(instance, PlacedVolume::hasPoolOn, _ -> false);
     }
 
     private ResourceRequirements need(

@@ -12,11 +12,12 @@ import dev.covey.model.cluster.TrashSpec;
 import dev.covey.model.guests.GuestKinds;
 import java.util.Optional;
 
-/** Gives a container the image and the files back that a new image has replaced. Its present files go to the trash. */
+/** Gives a container its image and files from before a new image or a migration. Its present files go to the trash. */
 public record RootRestorer() implements TrashRestorer {
     @Override
     public boolean handles(TrashSpec entry) {
-        return entry.cause() == TrashSpec.TrashCause.NEW_IMAGE;
+        return entry.cause() == TrashSpec.TrashCause.NEW_IMAGE
+                || (entry.cause() == TrashSpec.TrashCause.MIGRATION && entry.isOf(GuestKinds.INSTANCE));
     }
 
     @Override

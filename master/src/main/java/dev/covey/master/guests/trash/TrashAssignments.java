@@ -33,6 +33,7 @@ public record TrashAssignments() implements AssignmentSource {
                                                 .setInstance(entry.spec().subjectId())
                                                 .setRoot(root.id())
                                                 .setDeleted(entry.spec().cause() == TrashSpec.TrashCause.DELETED)
+                                                .setMigrated(entry.spec().cause() == TrashSpec.TrashCause.MIGRATION)
                                                 .setShutdownSeconds(
                                                         TrashRows.saved(
                                                                         resources.view(),

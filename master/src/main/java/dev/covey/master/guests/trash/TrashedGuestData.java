@@ -59,6 +59,7 @@ public final class TrashedGuestData {
         return after.exists(CoreKinds.NODE, node)
                 ? Stream.empty()
                 : before.stream(CoreKinds.TRASH)
+                        .filter(entry -> entry.spec().cause() != TrashSpec.TrashCause.MIGRATION)
                         .filter(entry -> entry.spec().data().stream()
                                 .anyMatch(data -> data.node().equals(node)))
                         .map(entry -> "The files of container '%s' in the trash are lost with their worker."

@@ -8,6 +8,7 @@ import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.TrashSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.resource.Resources;
@@ -81,8 +82,17 @@ public final class VolumeDataLoss {
                 .isPresent();
     }
 
+    /** What a migration has left behind has no write that its successor lacks. */
+    private static boolean hasMovedOn(PlacedVolume volume, Resources resources) {
+        return volume.spec()
+                .trashed()
+                .flatMap(mark -> resources.get(CoreKinds.TRASH, mark.entry()))
+                .filter(entry -> entry.spec().cause() == TrashSpec.TrashCause.MIGRATION)
+                .isPresent();
+    }
+
     private static Optional<String> loss(PlacedVolume old, Resources before, Resources after) {
-        if (!old.spec().holdsData() || old.spec().deleting()) {
+        if (!old.spec().holdsData() || old.spec().deleting() || hasMovedOn(old, before)) {
             return Optional.empty();
         }
         Optional<PlacedVolume> next = after.get(GuestKinds.VOLUME, old.id())

@@ -14,9 +14,9 @@ import dev.covey.model.guests.InstanceExit;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -35,7 +35,7 @@ record InstanceStatusPlanner(
         VolumeStatusPlanner volumes,
         OwnDiskSearch disks,
         TransactionBuilder builder,
-        Instant now) {
+        ReconcileContext context) {
 
     InstanceStatus plan(Resource<InstanceSpec, InstanceStatus> instance) {
         return switch (instance.spec()) {
@@ -71,17 +71,27 @@ record InstanceStatusPlanner(
         if (restored.isPresent()) {
             if (!restored.get().node().equals(migration.target())) {
                 migration
-                        .in(InstanceMigration.Phase.ABANDONED, now, "The cluster was restored.")
+                        .in(InstanceMigration.Phase.ABANDONED, context.time(), "The cluster was restored.")
                         .write(view(), instance.id(), builder);
             }
-            volumes.follow(instance.spec(), restored.get(), Map.of());
+            volumes.follow(instance.spec(), restored.get());
             return restored.get();
         }
-        MigrationPolicy.Decision decision = migrations.decide(rescheduler, now, instance, migration);
+        MigrationPolicy.Decision decision = migrations.decide(rescheduler, context.time(), instance, migration);
         if (!decision.migration().equals(migration)) {
             decision.migration().write(view(), instance.id(), builder);
         }
-        volumes.follow(instance.spec(), decision.status(), decision.copies());
+        boolean succeeded = decision.migration().phase() == InstanceMigration.Phase.SUCCEEDED;
+        if (!migration.isFollower(instance.id())) {
+            volumes.handOver(decision.status().node(), decision.copies());
+            volumes.follow(instance.spec(), decision.status());
+            if (succeeded) {
+                volumes.keepSourceCopies(migration);
+            }
+        }
+        if (succeeded) {
+            MigratedRoots.keep(context, builder, instance, migration);
+        }
         movePin(instance, decision.status().node());
         return decision.status();
     }
@@ -110,7 +120,7 @@ record InstanceStatusPlanner(
             InstanceMigration.expectUnchanged(view(), instance.id(), builder); // none begins meanwhile
         }
         if (!next.node().isEmpty()) {
-            volumes.follow(instance.spec(), next, Map.of());
+            volumes.follow(instance.spec(), next);
         }
         return next;
     }

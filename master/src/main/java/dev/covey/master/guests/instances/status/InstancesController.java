@@ -15,6 +15,7 @@ import dev.covey.master.guests.scheduler.SpreadPlacer;
 import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.master.platform.claims.HostUsage;
 import dev.covey.master.platform.metrics.NodeLiveness;
+import dev.covey.master.platform.trash.TrashRows;
 import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -117,6 +118,7 @@ public final class InstancesController implements Controller {
                 ControllerOutput.update(GuestKinds.INSTANCE),
                 ControllerOutput.rows(Key.specPrefix(GuestKinds.VOLUME)),
                 ControllerOutput.creation(CoreKinds.TRASH),
+                ControllerOutput.rows(TrashRows.PREFIX),
                 ControllerOutput.rows(VolumeDecision.PREFIX),
                 ControllerOutput.rows(OwnDiskSearch.CHOICE_PREFIX),
                 ControllerOutput.rows(InstanceMigration.PREFIX));
@@ -162,7 +164,7 @@ public final class InstancesController implements Controller {
         TransactionBuilder builder = context.newTransaction();
         VolumeStatusPlanner volumes = new VolumeStatusPlanner(resources, context, builder, lag, rescheduler);
         var planner = new InstanceStatusPlanner(
-                rescheduler, migrations, volumes, new OwnDiskSearch(resources), builder, context.time());
+                rescheduler, migrations, volumes, new OwnDiskSearch(resources), builder, context);
         Set<String> watched = new HashSet<>();
         boolean migrating = false;
         Set<String> moving = new HashSet<>();
