@@ -4,6 +4,7 @@ import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.blob.DiskReserve;
+import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.SocketChannel;
@@ -27,6 +28,7 @@ final class DockerConnection {
     private static final Pattern LOADED = Pattern.compile("Loaded image(?:\\(s\\)|s)?(?: ID)?: *(\\S+)");
 
     private final Connector engine;
+    private final Clock clock;
     private final ExecMonitors monitors = new ExecMonitors();
     private @Nullable Path storage;
 
@@ -36,8 +38,13 @@ final class DockerConnection {
         SocketChannel connect() throws IOException;
     }
 
-    DockerConnection(Connector engine) {
+    DockerConnection(Connector engine, Clock clock) {
         this.engine = engine;
+        this.clock = clock;
+    }
+
+    Clock clock() {
+        return clock;
     }
 
     /** Returns the name of an instance's container. */
@@ -288,5 +295,11 @@ final class DockerConnection {
                 .query("repo", repository)
                 .query("tag", tag)
                 .send();
+        // Without that name, a container would be created from its first image, and lose its files.
+        if (imageId(repository + ":" + tag)
+                .filter(imageId(image).orElse("")::equals)
+                .isEmpty()) {
+            throw new IOException("the engine has not named the image");
+        }
     }
 }

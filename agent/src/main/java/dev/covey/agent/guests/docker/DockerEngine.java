@@ -130,7 +130,7 @@ public final class DockerEngine implements InstanceEngine {
                 environment,
                 new PodmanService(socket, programs, clock),
                 applied::hasAny);
-        this.access = new DockerConnection(choice);
+        this.access = new DockerConnection(choice, clock);
         this.disks = new OwnDisks(node, storage.directory());
         this.sizes = new RunningSizes(access, storage, host);
         this.networking = new EngineNetworking(node, access, programs);
@@ -471,6 +471,9 @@ public final class DockerEngine implements InstanceEngine {
                                     instance.getVolumesList(),
                                     docker.container("POST", instance.getId(), "/start")::send);
                 }
+                if (DeclaredVolumes.hasNeverRun(docker.inspect(instance.getId()))) {
+                    throw new IOException("the engine has not started it");
+                }
                 networks.pinMacAddresses(docker, instance.getId());
                 PublishedPorts.resetUdpFlows(programs, instance.getPortsList());
             } catch (EngineRequest.Refused e) {
@@ -511,6 +514,9 @@ public final class DockerEngine implements InstanceEngine {
                         .send();
             } catch (EngineRequest.Refused e) {
                 e.rethrowUnless(304); // already stopped
+            }
+            if (docker.inspect(instance).at("/State/Running").asBoolean(true)) {
+                throw new IOException("the engine has left it running");
             }
             return null;
         });

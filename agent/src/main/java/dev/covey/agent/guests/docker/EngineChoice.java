@@ -4,6 +4,7 @@ import dev.covey.agent.guests.docker.DockerConnection.Listed;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.net.URI;
 import java.net.UnixDomainSocketAddress;
@@ -160,7 +161,7 @@ public final class EngineChoice implements DockerConnection.Connector {
     /** Looks for containers whose record is lost. An engine that does not answer may have them, so that is an error. */
     private Optional<Engine> holder() throws IOException {
         for (Engine engine : installed()) {
-            if (!new DockerConnection(() -> connect(engine))
+            if (!new DockerConnection(() -> connect(engine), Clock.system())
                     .containersOf(node, Listed.ALL)
                     .isEmpty()) {
                 return Optional.of(engine);
@@ -179,7 +180,7 @@ public final class EngineChoice implements DockerConnection.Connector {
                 new IOException("this worker has neither Podman nor Docker; run 'covey node prepare NODE'");
         for (Engine engine : installed()) {
             try {
-                var _ = new DockerConnection(() -> connect(engine)).isPodman();
+                var _ = new DockerConnection(() -> connect(engine), Clock.system()).isPodman();
                 return engine;
             } catch (IOException e) {
                 failure = e;

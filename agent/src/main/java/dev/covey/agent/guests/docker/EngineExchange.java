@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.docker;
 
+import dev.covey.runtime.time.Clock;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,16 +39,18 @@ final class EngineExchange extends Socket implements ByteChannel {
     private final SocketChannel channel;
     private final Duration silence;
     private final BooleanSupplier cancelled;
+    private final Clock clock;
 
     /** A response whose body is not read yet. Closing the body closes the connection. */
     record Reply(int status, MessageHeaders headers, InputStream body) {}
 
     /** Takes a connection over. A read or write fails once it has waited for {@code silence}, or is cancelled. */
-    EngineExchange(SocketChannel channel, Duration silence, BooleanSupplier cancelled) throws IOException {
+    EngineExchange(SocketChannel channel, Duration silence, BooleanSupplier cancelled, Clock clock) throws IOException {
         super((SocketImpl) null);
         this.channel = channel;
         this.silence = silence;
         this.cancelled = cancelled;
+        this.clock = clock;
     }
 
     /** Sends the request and waits for the head of its response. A failure closes the connection. */
@@ -90,7 +93,8 @@ final class EngineExchange extends Socket implements ByteChannel {
     }
 
     private int transfer(int operation, ByteBuffer bytes) throws IOException {
-        for (long waited = 0; waited <= silence.toMillis(); waited += POLL_MILLIS) {
+        long start = clock.nanos();
+        while (clock.since(start).compareTo(silence) <= 0) {
             if (cancelled.getAsBoolean() || Thread.currentThread().isInterrupted()) {
                 throw new InterruptedIOException("the request was cancelled");
             }

@@ -116,7 +116,8 @@ final class EngineRequest {
         if (message.getEntity() == null && message.getMethod().equals("POST")) {
             message.setHeader("Content-Length", 0);
         }
-        EngineExchange.Reply reply = new EngineExchange(engine.connect(), silence, cancelled).send(message);
+        EngineExchange.Reply reply =
+                new EngineExchange(engine.connect(), silence, cancelled, engine.clock()).send(message);
         if (reply.status() / 100 == 2) {
             return reply;
         }
@@ -141,7 +142,11 @@ final class EngineRequest {
 
     /** Sends the request and parses the response. */
     JsonNode json() throws IOException {
-        return Json.readTree(bytes());
+        byte[] answer = bytes();
+        if (answer.length == 0) {
+            throw new IOException("the engine's response is empty");
+        }
+        return Json.readTree(answer);
     }
 
     private byte[] bytes() throws IOException {

@@ -3,21 +3,14 @@ package dev.covey.agent.guests.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.covey.agent.guests.instances.InstanceException;
-import dev.covey.agent.guests.instances.LogArchive;
-import dev.covey.agent.guests.network.HostsFiles;
-import dev.covey.agent.guests.volumes.VolumeMounts;
-import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.agent.platform.host.HostPrograms;
-import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.requests.TaskOutput;
 import dev.covey.model.guests.archive.ImageArchive;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
-import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
@@ -28,7 +21,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,7 +48,7 @@ import tools.jackson.databind.JsonNode;
 @Timeout(300)
 abstract class ContainerEngineConformance {
 
-    private static final HostPrograms PROGRAMS = new HostPrograms(System.getenv("PATH"));
+    private static final HostPrograms PROGRAMS = IsolatedEngine.PROGRAMS;
     private static final String IMAGE = "a".repeat(64);
     static final String IDLE = "trap exit TERM; while :; do sleep 1 & wait; done";
     private static final String LISTING = "cd /; find app data bin/tool -exec stat -c '%n %F %u:%g %a %N' {} + | sort;"
@@ -64,7 +56,7 @@ abstract class ContainerEngineConformance {
 
     private final TaskRunner tasks = new TaskRunner("test");
     private Path directory = Path.of("");
-    private @Nullable Process service;
+    private @Nullable IsolatedEngine service;
     private @Nullable DockerEngine engine;
 
     /** Returns the engine's program. */
@@ -75,38 +67,10 @@ abstract class ContainerEngineConformance {
 
     @BeforeAll
     void startEngine(@TempDir Path temporary) throws Exception {
-        assumeTrue(
-                PROGRAMS.find(program()).isPresent() && PROGRAMS.tryRun("unshare", "-nm", "busybox", "true"),
-                "skipped: needs root, BusyBox and " + program());
+        IsolatedEngine.assumeAvailable(program());
         directory = temporary;
-        service = new ProcessBuilder("unshare", "-nm", "sh", "-c", script())
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("log").toFile())
-                .start();
-        VolumeStore volumes = new VolumeStore("n", directory.resolve("volumes"), PROGRAMS, IdGenerator.secure());
-        engine = new DockerEngine(
-                "n",
-                directory.resolve("unused"),
-                new HostsFiles("n", directory.resolve("names")),
-                new LogArchive(directory.resolve("logs"), Clock.system()),
-                new DockerEngine.Storage(directory.resolve("own"), volumes, new VolumeMounts(volumes, PROGRAMS, tasks)),
-                Map.of("COVEY_CONTAINERS", "unix://" + directory.resolve("api")),
-                HostState.unwatched(PROGRAMS, tasks, Clock.system()),
-                Clock.system());
-        await().atMost(Duration.ofMinutes(1))
-                .ignoreExceptions()
-                .until(() -> engine().containers().isEmpty());
-        PROGRAMS.output("sh", "-ec", """
-                cd "$0"; mkdir -p root/bin root/app/old/deep root/app/a root/app/b root/data root/etc/ssh; cd root
-                cp "$(command -v busybox)" bin/
-                for each in $(busybox --list); do [ -e bin/$each ] || ln -s busybox bin/$each; done
-                for each in bin/tool app/gone app/same app/mode app/old/deep/file app/a/x app/b/x data/seed
-                do echo $each >$each; done
-                printf '#!/bin/sh\\ncat /proc/sys/kernel/random/uuid >/etc/ssh/ssh_host_rsa_key' >bin/ssh-keygen
-                chmod +x bin/ssh-keygen
-                tar -cf ../root.tar .
-                """, directory.toString());
+        service = new IsolatedEngine(directory, script(), tasks);
+        engine = service.connect(directory.resolve("api"), Clock.system());
         loadImage(IMAGE, "", "{\"Env\":[\"PATH=/bin\",\"FROM_IMAGE=yes\"],\"Volumes\":{\"/data\":{}}}");
     }
 
@@ -115,11 +79,7 @@ abstract class ContainerEngineConformance {
     }
 
     private void loadImage(String digest, String name, String settings) throws Exception {
-        Path file = directory.resolve("image.tar");
-        try (InputStream in = ContainerRoots.archive(directory.resolve("root.tar"), name, Json.utf8(settings))) {
-            Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING);
-        }
-        engine().load(digest, "archive", file);
+        Objects.requireNonNull(service).loadImage(engine(), digest, name, settings);
     }
 
     @AfterEach
@@ -135,8 +95,7 @@ abstract class ContainerEngineConformance {
     @AfterAll
     void stopEngine() {
         if (service != null) {
-            service.destroy();
-            service.onExit().join();
+            service.close();
         }
         tasks.close();
     }

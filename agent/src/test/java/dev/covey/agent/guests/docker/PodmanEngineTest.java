@@ -9,6 +9,23 @@ import org.junit.jupiter.api.Test;
 
 @Tag("integration")
 final class PodmanEngineTest extends ContainerEngineConformance {
+    static final String SCRIPT = """
+    cat >containers.conf <<END
+    [containers]
+    default_ulimits = ["nofile=4096:4096", "nproc=4096:4096"]
+    [network]
+    network_backend = "netavark"
+    network_config_dir = "$PWD/networks"
+    [engine]
+    runtime = "runc"
+    cgroup_manager = "cgroupfs"
+    events_logger = "file"
+    END
+    mount --make-rprivate / && mount --make-rshared /
+    mount -t tmpfs run /run
+    export CONTAINERS_CONF=$PWD/containers.conf
+    exec podman --root "$PWD/storage" --runroot /run/storage system service --time=300 "unix://$PWD/api"
+    """;
 
     @Override
     String program() {
@@ -17,23 +34,7 @@ final class PodmanEngineTest extends ContainerEngineConformance {
 
     @Override
     String script() {
-        return """
-        cat >containers.conf <<END
-        [containers]
-        default_ulimits = ["nofile=4096:4096", "nproc=4096:4096"]
-        [network]
-        network_backend = "netavark"
-        network_config_dir = "$PWD/networks"
-        [engine]
-        runtime = "runc"
-        cgroup_manager = "cgroupfs"
-        events_logger = "file"
-        END
-        mount --make-rprivate / && mount --make-rshared /
-        mount -t tmpfs run /run
-        export CONTAINERS_CONF=$PWD/containers.conf
-        exec podman --root "$PWD/storage" --runroot /run/storage system service --time=300 "unix://$PWD/api"
-        """;
+        return SCRIPT;
     }
 
     @Test

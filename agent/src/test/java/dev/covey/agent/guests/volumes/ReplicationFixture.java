@@ -3,11 +3,11 @@ package dev.covey.agent.guests.volumes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.agent.guests.instances.ImageFetcher;
+import dev.covey.agent.guests.transfer.LoopbackTransfers;
 import dev.covey.agent.guests.transfer.TransferChannel;
 import dev.covey.agent.guests.transfer.TransferServer;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.host.HostPrograms;
-import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -23,8 +23,6 @@ import dev.covey.wire.v1.VolumeItem;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -204,29 +202,9 @@ abstract class ReplicationFixture {
     }
 
     TransferChannel open(TransferEndpoint target, TransferRequest.Builder request) throws IOException {
-        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Socket client = new BreakingSocket();
-            client.connect(server.getLocalSocketAddress());
-            Socket accepted = server.accept();
-            TransferChannel incoming = new TransferChannel(accepted, accepted);
-            served.add(CompletableFuture.supplyAsync(() -> serve(request.build(), incoming), tasks::executeHeavy));
-            TransferChannel outgoing = new TransferChannel(client, client);
-            outgoing.awaitSuccess();
-            return outgoing;
-        }
-    }
-
-    boolean serve(TransferRequest request, TransferChannel channel) {
-        try (channel) {
-            try {
-                handler.serve(sender, request, channel);
-            } catch (IOException e) {
-                channel.refuse(TaskException.reason(e));
-            }
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
+        return LoopbackTransfers.open(
+                new BreakingSocket(),
+                channel -> served.add(LoopbackTransfers.serve(handler, sender, request.build(), channel, tasks)));
     }
 
     private final class BreakingSocket extends Socket {

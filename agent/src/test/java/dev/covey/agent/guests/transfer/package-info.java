@@ -1,0 +1,4 @@
+@NullMarked
+package dev.covey.agent.guests.transfer;
+
+import org.jspecify.annotations.NullMarked;
