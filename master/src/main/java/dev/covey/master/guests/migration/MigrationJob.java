@@ -165,11 +165,12 @@ public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, 
     private String awaitEnd(JobContext context) throws InterruptedException {
         context.scope().reportProgress(STAGES.getLast(), "");
         while (true) {
-            InstanceMigration migration =
-                    own(context).orElseThrow(() -> failed("The instance was deleted or migrated again."));
+            Map<String, InstanceMigration> all = all(context);
+            InstanceMigration migration = Optional.ofNullable(
+                            all.get(asked(context).instance()))
+                    .orElseThrow(() -> failed("The instance was deleted or migrated again."));
             var instance = context.resources()
                     .require(GuestKinds.INSTANCE, asked(context).instance());
-            Map<String, InstanceMigration> all = all(context);
             if (all.values().stream().noneMatch(InstanceMigration::isActive)) {
                 return outcome(context.resources(), instance.name(), migration, all);
             }
