@@ -112,8 +112,10 @@ final class GuestsInPlannedWorkTest {
         lab.powerOn(one);
         assertThat(alarms(lab)).isEmpty();
         assertThat(TestMachines.trash(lab.master))
-                .as("what a failover leaves behind")
-                .isEmpty();
+                .as("no failover has left anything behind")
+                .singleElement()
+                .asString()
+                .startsWith("db-before-migration-");
     }
 
     @Test

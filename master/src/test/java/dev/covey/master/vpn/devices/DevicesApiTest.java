@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
+import dev.covey.runtime.store.StoreRow;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -53,6 +54,13 @@ final class DevicesApiTest {
         return root.get(ANNA + "/devices").json().path("items");
     }
 
+    /** The store's own revision also counts what controllers write meanwhile. */
+    private List<Long> deviceRevisions() {
+        return fixture.store.view().list("d/").stream()
+                .map(StoreRow::modRevision)
+                .toList();
+    }
+
     @Test
     void devicesThatComeAtOnceTakeOnlyThePlacesThatThereAre() {
         assertThat(IntStream.range(0, 10)
@@ -90,11 +98,12 @@ final class DevicesApiTest {
     @Test
     void aKnownDeviceCausesOneWriteADay() {
         assertThat(isServed("a")).isTrue();
-        long revision = fixture.store.view().revision();
+        List<Long> written = deviceRevisions();
+        assertThat(written).isNotEmpty();
         fixture.time.advance(Duration.ofHours(23));
         assertThat(isServed("a")).isTrue();
         assertThat(devices().at("/0/lastSeenAt")).isEqualTo(devices().at("/0/firstSeenAt"));
-        assertThat(fixture.store.view().revision()).isEqualTo(revision);
+        assertThat(deviceRevisions()).isEqualTo(written);
 
         fixture.time.advance(Duration.ofHours(2));
         assertThat(isServed("a")).isTrue();
