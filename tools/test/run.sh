@@ -54,7 +54,7 @@ junit_job() {
     # These spend much of their time on handshakes, signatures and password hashes.
     [[ $job != @(@(unit|integration)/@(agent|cli|master|node|pki|wire)|*/store) ]] ||
         compiler=("@$jit.options" "-XX:CompilerDirectivesFile=$jit.json")
-    # Four classes run on what users install today. The other tests keep this machine's programs.
+    # Some classes run on what users install today. The other tests keep this machine's programs.
     [ ! -e "${COVEY_GUEST_IMAGES:-}/debian13.ext4" ] ||
         ! debian13_classes | grep -qx "${job#*/}" || system=(-Dcovey.system=debian13)
     # The simulator computes for minutes. With little inlining, optimizing pays within that time.

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class ChaosTest {
 
     /** What CI plays. The steps are named, because a new kind of step changes what every seed draws. */
-    private static final String SHORT_RUN = "kill:w1+kill:w2,drain:w1,resize+systemd-reload@3,flush-firewall:w1,"
-            + "hostile-container:w1,hostile-user:w1+hung-program:w2,rollout,power-cut:holder";
+    private static final String SHORT_RUN = "kill:w1+kill:w2,resize+systemd-reload@3,flush-firewall:w1,"
+            + "hostile-container:w1,hostile-user:w1+hung-program:w2,power-cut:holder";
 
     /** These delete a single container, which is refused at the previous release's feature level. */
     private static final Set<String> NEED_ALL_FEATURES = Set.of("hostile-container", "trash-singleton");

@@ -325,6 +325,7 @@ final class GuestVolumesTest {
 
     @Test
     @Order(10)
+    @Tag("long")
     void aGuestOnASharedPoolMigratesAndFailsOver() {
         GuestLab lab = CLUSTER.get();
         String nas = "/dev/shm/machine/" + directory.getFileName();

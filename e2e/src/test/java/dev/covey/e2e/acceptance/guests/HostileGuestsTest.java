@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** One server that is master and worker, with systemd, overlay storage and a disk of 2.5 GB. */
 @Tag("acceptance")
+@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class HostileGuestsTest {
     private static final Duration BOUND = Duration.ofMinutes(2);

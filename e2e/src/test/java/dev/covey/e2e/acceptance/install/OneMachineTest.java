@@ -178,6 +178,7 @@ final class OneMachineTest {
     }
 
     @Test
+    @Tag("long")
     void changedStartOptionsAreAppliedOrRefusedAndThePinnedKeyStaysValid() {
         host.run("echo 10.77.0.1 panel.test >> /etc/hosts");
         host.run(SOON, covey + "up --service --name home");
@@ -206,6 +207,7 @@ final class OneMachineTest {
     }
 
     @Test
+    @Tag("long")
     void aFullDiskOrAMissingDatabaseIsReportedAtStartAndNothingIsLost() {
         host.run("mount -t tmpfs -o size=400m small /mnt");
         String here = " --data-dir /mnt/covey";

@@ -21,7 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -29,16 +28,12 @@ import tools.jackson.databind.JsonNode;
  * etcd process is killed or frozen, or its host is cut off. {@code -Dcovey.seed=N} repeats the choice of faults.
  */
 @Tag("acceptance")
+@Tag("long")
 @Tag("debian13")
 final class MasterChurnTest {
 
     private static final Duration OUTAGE = Duration.ofSeconds(3);
     private static final Duration SHORT = Duration.ofSeconds(20);
-
-    @Test
-    void aDozenStepsEndWithALeaderAndLoseNothing() {
-        churn();
-    }
 
     private static void churn() {
         long seed = Long.getLong("covey.seed", new Random().nextLong());
@@ -51,7 +46,6 @@ final class MasterChurnTest {
     }
 
     @RepeatedTest(17)
-    @Tag("long")
     void hundredsOfStepsEndWithALeaderAndLoseNothing() {
         churn();
     }

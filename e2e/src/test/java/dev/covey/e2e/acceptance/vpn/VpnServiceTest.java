@@ -240,6 +240,7 @@ final class VpnServiceTest {
 
     @Test
     @Order(9)
+    @Tag("long")
     void aServerThatHasUsedItsQuotaLeavesSubscriptions() throws Exception {
         SellerChapter.play(CLUSTER.get(), "trojan", SellerChapter::quotaIsUsed);
     }
