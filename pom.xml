@@ -34,42 +34,40 @@
     <!-- Makes every jar reproducible: entries carry this time, not the time of the build. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <errorprone.version>2.50.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <record-builder.version>52</record-builder.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <jackson.version>3.2.4</jackson.version>
-    <jetty.version>12.1.15</jetty.version>
-    <grpc.version>1.85.1</grpc.version>
-    <!-- Generates stubs only; the newest whose program can be resolved. -->
-    <grpc-generator.version>1.83.0</grpc-generator.version>
+    <jackson.version>3.3.1</jackson.version>
+    <jetty.version>12.1.16</jetty.version>
+    <grpc.version>1.86.0</grpc.version>
     <!-- The compiler must not be newer than the run-time library that grpc-protobuf brings. -->
     <protoc.version>3.25.8</protoc.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <tink.version>1.24.0</tink.version>
-    <sshd.version>2.20.0</sshd.version>
+    <sshd.version>2.21.0</sshd.version>
     <picocli.version>4.7.7</picocli.version>
-    <fastcsv.version>4.1.0</fastcsv.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
-    <httpcore.version>5.4.4</httpcore.version>
-    <httpclient.version>5.6.5</httpclient.version>
+    <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
+    <httpcore.version>5.5.1</httpcore.version>
+    <httpclient.version>5.7</httpclient.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
-    <prometheus.version>1.7.0</prometheus.version>
+    <logback.version>1.6.10</logback.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <acme4j.version>4.0.0</acme4j.version>
-    <oidc-sdk.version>11.39</oidc-sdk.version>
+    <oidc-sdk.version>11.39.1</oidc-sdk.version>
     <jose-jwt.version>10.11.1</jose-jwt.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <victools.version>5.0.0</victools.version>
-    <archunit.version>1.5.0</archunit.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <commons-compress.version>1.28.0</commons-compress.version>
   </properties>
 
@@ -157,7 +155,7 @@
     </extensions>
     <pluginManagement>
       <plugins>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.4.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
@@ -172,7 +170,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>
             <trimStackTrace>false</trimStackTrace>
@@ -184,9 +182,9 @@
             </systemPropertyVariables>
           </configuration>
         </plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.10.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <!-- For the bill of materials that ./dev package writes. -->
         <plugin>
           <groupId>org.cyclonedx</groupId>
@@ -197,7 +195,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <palantirJavaFormat>
@@ -219,7 +217,7 @@
             <protocArtifact>com.google.protobuf:protoc:${protoc.version}:exe:${os.detected.classifier}</protocArtifact>
             <checkStaleness>true</checkStaleness>
             <pluginId>grpc-java</pluginId>
-            <pluginArtifact>io.grpc:protoc-gen-grpc-java:${grpc-generator.version}:exe:${os.detected.classifier}</pluginArtifact>
+            <pluginArtifact>io.grpc:protoc-gen-grpc-java:${grpc.version}:exe:${os.detected.classifier}</pluginArtifact>
             <pluginParameter>@generated=omit</pluginParameter>
           </configuration>
           <executions>

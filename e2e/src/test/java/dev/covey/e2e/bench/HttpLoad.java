@@ -7,6 +7,7 @@ import dev.covey.pki.x509.PemCodec;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -101,7 +102,7 @@ record HttpLoad(URI server, SSLContext tls, String token) {
         connection.flush();
         try (ClassicHttpResponse response = connection.receiveResponseHeader()) {
             connection.receiveResponseEntity(response);
-            String answer = EntityUtils.toString(response.getEntity());
+            String answer = EntityUtils.toString(response.getEntity(), StandardCharsets.UTF_8);
             if (response.getCode() >= 300) {
                 throw new IllegalStateException(server + path + " answered " + response.getCode() + ": " + answer);
             }

@@ -20,6 +20,7 @@ import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.impl.routing.DefaultRoutePlanner;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
@@ -129,15 +130,15 @@ public final class OutboundRequest {
                         .http1Config(HEAD_LIMITS)
                         .build())
                 .setTlsSocketStrategy(
-                        tls == null
-                                ? DefaultClientTlsStrategy.createSystemDefault()
-                                : new DefaultClientTlsStrategy(tls))
+                        tls == null ? DefaultClientTlsStrategy.createDefault() : new DefaultClientTlsStrategy(tls))
                 .setDefaultConnectionConfig(ConnectionConfig.custom()
                         .setConnectTimeout(CONNECT_TIMEOUT)
                         .setSocketTimeout(Timeout.of(silence))
                         .build());
         return HttpClients.custom()
                 .setConnectionManager(connections.build())
+                // No proxy from Java's settings: it would resolve names past the check of addresses.
+                .setRoutePlanner(new DefaultRoutePlanner(null))
                 .setDefaultRequestConfig(RequestConfig.custom()
                         .setRedirectsEnabled(followsRedirects)
                         .setMaxRedirects(MAX_REDIRECTS)
