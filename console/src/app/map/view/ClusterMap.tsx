@@ -6,7 +6,7 @@ import {
   ReactFlow,
   ReactFlowProvider,
   useReactFlow,
-  useStore,
+  useViewportStore,
   useUpdateNodeInternals,
 } from "@xyflow/react";
 import { type ReactNode, useCallback, useEffect, useMemo, useRef } from "react";
@@ -60,7 +60,7 @@ function Canvas(props: MapProps) {
   const nodes = useMemo(() => flowNodes(topology, layout, texts), [topology, layout, texts]);
   const edges = useMemo(() => flowEdges(topology, layout, choice), [topology, layout, choice]);
   const fit = useFit(layout, size);
-  const far = useStore((state) => state.transform[2] < FAR);
+  const far = useViewportStore((state) => state.transform[2] < FAR);
   useMeasuredRows(topology);
 
   const connect = useCallback(
