@@ -23,6 +23,7 @@ get_node() {
         *) arch='' ;;
     esac
     if [ -n "$arch" ]; then
+        ! have apt-get || apt_install libatomic1 # Node.js does not start without it
         say "getting Node.js $node_version (nodejs.org, about 50 MB)"
         fetch "${COVEY_NODE_URL:-https://nodejs.org/dist/v$node_version/node-v$node_version-linux-$arch.tar.gz}" \
             "$digest" "$home.tar.gz" && unpack "$home.tar.gz" "$home" && find_node && return 0

@@ -51,7 +51,7 @@ jobs:
           fetch-depth: 0 # upgrade tests build the previous release
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache-dependency-path: go/*/go.sum
       - run: git config --global --add safe.directory "$PWD"
       - run: ./dev ${{ matrix.command }}
