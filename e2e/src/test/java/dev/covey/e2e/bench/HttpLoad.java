@@ -102,7 +102,7 @@ record HttpLoad(URI server, SSLContext tls, String token) {
         connection.flush();
         try (ClassicHttpResponse response = connection.receiveResponseHeader()) {
             connection.receiveResponseEntity(response);
-            String answer = EntityUtils.toString(response.getEntity(), StandardCharsets.UTF_8);
+            String answer = EntityUtils.toString(response.getEntity(), StandardCharsets.UTF_8, Integer.MAX_VALUE);
             if (response.getCode() >= 300) {
                 throw new IllegalStateException(server + path + " answered " + response.getCode() + ": " + answer);
             }
