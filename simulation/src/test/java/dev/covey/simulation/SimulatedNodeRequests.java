@@ -93,7 +93,9 @@ final class SimulatedNodeRequests implements NodeRequestSender {
         SimulatedContainers engine = machine.dock();
         if (order.getStep() == RebootOrder.Step.UPDATE) {
             engine.installUpdates();
-        } else if (order.getStep() == RebootOrder.Step.REBOOT && order.getBoot().equals(engine.boot())) {
+        } else if (order.getStep() == RebootOrder.Step.REBOOT
+                && order.getBoot().equals(engine.boot())
+                && engine.canReboot()) {
             machine.shutDown(() -> world.scheduler().after(BOOT, machine.name() + " boots", machine::powerOn));
         }
         return Optional.of(order)

@@ -78,9 +78,11 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     private boolean installed;
     private Damage damage = Damage.NONE;
 
-    /** What an update does to the engine. */
+    /** What an update breaks. */
     public enum Damage {
         NONE,
+        /** The command that reboots the machine succeeds, and does nothing. */
+        REBOOT,
         /** The containers end, and none starts any more. The engine still answers. */
         RUNTIME,
         /** The engine answers no more after the next boot. */
@@ -350,7 +352,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
 
     @Override
     public void start(InstanceItem instance) throws InstanceException {
-        if (damage != Damage.NONE) {
+        if (damage == Damage.RUNTIME || damage == Damage.ENGINE) {
             throw new InstanceException("Cannot start the container: runc failed.");
         }
         startedWith.put(instance.getId(), instance);
@@ -413,6 +415,11 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
             damage = pending;
             running().forEach(instance -> put(instance, false, "sees the crash of"));
         }
+    }
+
+    /** Returns whether the machine obeys an order to reboot. */
+    public boolean canReboot() {
+        return !installed || pending != Damage.REBOOT;
     }
 
     /** Returns whether the engine fails the agent's check. */

@@ -45,11 +45,11 @@ public final class UnconfinedCommand {
     }
 
     /**
-     * Runs a command to its end, or until a time limit.
+     * Runs a command to its end, or until a time limit, and returns the end of its output.
      *
      * @throws IOException with the end of its output, if it fails
      */
-    public static void run(Duration limit, List<String> command) throws IOException {
+    public static String run(Duration limit, List<String> command) throws IOException {
         Path log = Files.createTempFile(Path.of("/run"), "covey-", ".log");
         List<String> all = new ArrayList<>(hasSystemd() ? OWN_UNIT : List.of());
         all.addAll(List.of("/bin/sh", "-c", SCRIPT, log.toString()));
@@ -61,12 +61,13 @@ public final class UnconfinedCommand {
                     .outputTo(Redirect.appendTo(log.toFile()))
                     .run(TimeLimit.of(limit.plus(LAUNCH_MARGIN)))
                     .exitCode();
+            String output = KernelFiles.read(log).strip().replaceAll("\\s+", " ");
+            String end = output.substring(Math.max(0, output.length() - KEPT_CHARACTERS));
             if (code != 0) {
-                String output = KernelFiles.read(log).strip().replaceAll("\\s+", " ");
-                String end = output.substring(Math.max(0, output.length() - KEPT_CHARACTERS));
                 throw new IOException(
                         code == TIMED_OUT || end.isEmpty() ? "It failed or did not end in time. " + end : end);
             }
+            return end;
 
         } finally {
             Files.deleteIfExists(log);

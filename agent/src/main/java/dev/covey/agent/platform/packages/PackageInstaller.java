@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Installs the distribution's packages with apt or dnf, from the sources that the machine has. It names only packages
@@ -103,14 +104,31 @@ public record PackageInstaller(HostPrograms programs, Consumer<String> log) {
                 finishEarlierInstallation();
             }
             // With old lists, the machine would seem to be up to date.
-            updateLists(" -o APT::Update::Error-Mode=any");
-            run(INSTALL_TIMEOUT, APT + " upgrade --with-new-pkgs");
+            requireWork("apt-get update", () -> updateLists(" -o APT::Update::Error-Mode=any"));
+            requireWork("apt-get upgrade", () -> run(INSTALL_TIMEOUT, APT + " upgrade --with-new-pkgs"));
         } else if (programs.find("dnf").isPresent()) {
-            run(INSTALL_TIMEOUT, "dnf -q -y --refresh upgrade");
+            requireWork("dnf upgrade", () -> run(INSTALL_TIMEOUT, "dnf -y --refresh upgrade"));
         } else {
             throw new IOException("Covey installs updates only with apt or dnf.");
         }
         log.accept("The updates are installed.");
+    }
+
+    /** Package managers also print something when nothing is to be done. Silence means that they have not looked. */
+    private static void requireWork(String name, Step step) throws IOException {
+        String output;
+        try {
+            output = step.run();
+        } catch (IOException e) {
+            throw new IOException("'%s' failed: %s".formatted(name, e.getMessage()), e);
+        }
+        if (output.isEmpty()) {
+            throw new IOException("'%s' ended without any output, so updates may be missing.".formatted(name));
+        }
+    }
+
+    private interface Step {
+        String run() throws IOException;
     }
 
     /** After an interruption, such as a power cut, apt refuses all work. unattended-upgrades repairs that, too. */
@@ -129,7 +147,7 @@ public record PackageInstaller(HostPrograms programs, Consumer<String> log) {
      * A package that this distribution lacks fails the whole command, and must not prevent the installation of the
      * other packages.
      */
-    private static void installAll(String command, List<String> groups) throws IOException {
+    private void installAll(String command, List<String> groups) throws IOException {
         try {
             run(INSTALL_TIMEOUT, command + String.join(" ", groups));
         } catch (IOException e) {
@@ -147,7 +165,7 @@ public record PackageInstaller(HostPrograms programs, Consumer<String> log) {
         }
     }
 
-    private static boolean succeeds(String command) {
+    private boolean succeeds(String command) {
         try {
             run(INSTALL_TIMEOUT, command);
             return true;
@@ -157,11 +175,10 @@ public record PackageInstaller(HostPrograms programs, Consumer<String> log) {
     }
 
     /** apt does not wait for the lock of its lists, which a new server's own update holds. */
-    private static void updateLists(String options) throws IOException {
+    private String updateLists(String options) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
-                run(UPDATE_TIMEOUT, APT + options + " update");
-                return;
+                return run(UPDATE_TIMEOUT, APT + options + " update");
             } catch (IOException e) {
                 if (attempt == LOCK_ATTEMPTS || !String.valueOf(e.getMessage()).contains("Could not get lock")) {
                     throw e;
@@ -181,7 +198,15 @@ public record PackageInstaller(HostPrograms programs, Consumer<String> log) {
         }
     }
 
-    private static void run(Duration limit, String command) throws IOException {
-        UnconfinedCommand.run(limit, List.of(command.split(" ", -1)));
+    private String run(Duration limit, String command) throws IOException {
+        return UnconfinedCommand.run(
+                limit, Stream.of(command.split(" ", -1)).map(this::withPath).toList());
+    }
+
+    /** A command in a unit of its own has another {@code PATH}, and must be the package manager that was found here. */
+    private String withPath(String word) {
+        return List.of("apt-get", "dnf").contains(word)
+                ? programs.find(word).map(Path::toString).orElse(word)
+                : word;
     }
 }

@@ -174,7 +174,7 @@ final class RollingReboot {
     private void awaitReturn(String node, String name, RebootProgress.Before before) throws InterruptedException {
         rolling.await(
                 name,
-                "come back from its reboot",
+                "reboot and come back",
                 timeout,
                 () -> reportIfReady(node).filter(report -> !hasBoot(report).test(before)));
         rolling.awaitDatabase(node, name);
