@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Makes each call of a host program in a snapshot and in a replication go wrong in turn. Each run ends with a correct
- * copy or with a failure that names the program, and leaves the volumes writable.
+ * Makes each call of a host program in a snapshot, a replication and the start after a migration go wrong in turn. Each
+ * run ends with a correct copy or with a failure that names the program, and leaves the volumes writable.
  */
 @Tag("integration")
 @Timeout(600)
@@ -39,10 +39,12 @@ final class ProgramFaultsTest extends MountedVolumesFixture {
     private static final List<String> WRAPPED =
             List.of("mount", "umount", "fsfreeze", "losetup", "sync", "xfs_growfs", "xfs_io", "mkfs.xfs", "cp");
 
+    private final VolumeMounts onTarget;
     private int moment;
 
     ProgramFaultsTest(@TempDir Path directory) throws IOException {
         super(directory);
+        onTarget = new VolumeMounts(b, programs(), tasks);
     }
 
     @Override
@@ -63,24 +65,32 @@ final class ProgramFaultsTest extends MountedVolumesFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"snapshot, exit 1", "snapshot, exit 0", "replication, exit 1", "replication, exit 0"})
+    @CsvSource({
+        "snapshot, exit 1",
+        "snapshot, exit 0",
+        "replication, exit 1",
+        "replication, exit 0",
+        "start, exit 1",
+        "start, exit 0"
+    })
     void aProgramThatFailsOrDoesNothingHarmsNoData(String operation, String fault) throws IOException {
         injectEverywhere(operation, fault);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"snapshot", "replication"})
+    @ValueSource(strings = {"snapshot", "replication", "start"})
     @Tag("long")
     void neitherDoesOneThatHangs(String operation) throws IOException {
         injectEverywhere(operation, "exec sleep 100");
     }
 
     private void injectEverywhere(String operation, String fault) throws IOException {
+        write(moment);
         replicate();
         inject(0, "");
         assertThat(attempt(operation)).isEmpty();
         List<String> calls = Files.readAllLines(directory.resolve("bin/calls"));
-        assertThat(calls).contains("mount", "fsfreeze", "umount");
+        assertThat(calls).contains("mount", operation.equals("start") ? "xfs_growfs" : "fsfreeze", "umount");
         int failed = 0;
         for (int call = 1; call <= calls.size(); call++) {
             inject(call, fault);
@@ -96,8 +106,23 @@ final class ProgramFaultsTest extends MountedVolumesFixture {
         stopGuest();
     }
 
-    /** Runs an operation after writes that are only in the guest's cache, and checks what it has left. */
     private Optional<Throwable> attempt(String operation) throws IOException {
+        return operation.equals("start") ? startOnTarget() : copy(operation);
+    }
+
+    /** A container that starts must see its data, and not the empty directory below the mount. */
+    private Optional<Throwable> startOnTarget() throws IOException {
+        Throwable failure = catchThrowable(() -> onTarget.whileMounted(
+                volumes(),
+                () -> assertThat(run("cat b/mounts/*/moment").lines()).containsExactly("0", "0")));
+        assertThat(run("for v in data log; do mountpoint -q b/mounts/$v && echo $v is mounted; done; :"))
+                .isEmpty();
+        assertThat(inCopies("b/data/$v", "cat moment")).containsExactly("0", "0");
+        return Optional.ofNullable(failure);
+    }
+
+    /** Runs an operation after writes that are only in the guest's cache, and checks what it has left. */
+    private Optional<Throwable> copy(String operation) throws IOException {
         String written = String.valueOf(++moment);
         String id = "s" + moment;
         run("for v in data log; do echo %s >$v/moment; done".formatted(written));
