@@ -4,6 +4,7 @@ import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Runs QEMU's background copies of disks, for snapshots and migrations. */
@@ -91,14 +92,20 @@ record BlockJobs(QemuMachine machine, QmpSession monitor) {
     }
 
     private List<JsonNode> jobs() throws IOException {
-        return monitor.run("query-jobs").valueStream().toList();
+        return list(monitor.run("query-jobs"), "block jobs").toList();
     }
 
     List<String> nodes() throws IOException {
-        return monitor.run("query-named-block-nodes", "flat", true)
-                .valueStream()
+        return list(monitor.run("query-named-block-nodes", "flat", true), "disks")
                 .map(node -> node.path("node-name").asString(""))
                 .toList();
+    }
+
+    private static Stream<JsonNode> list(JsonNode answer, String what) throws IOException {
+        if (!answer.isArray()) {
+            throw new IOException("QEMU does not list its %s.".formatted(what));
+        }
+        return answer.valueStream();
     }
 
     /** Cancels what still runs, and removes all jobs and their targets. */
@@ -120,6 +127,9 @@ record BlockJobs(QemuMachine machine, QmpSession monitor) {
             if (node.startsWith(TARGET)) {
                 monitor.run("blockdev-del", "node-name", node);
             }
+        }
+        if (!jobs().isEmpty() || nodes().stream().anyMatch(node -> node.startsWith(TARGET))) {
+            throw new IOException("QEMU has not removed the copy job of a disk.");
         }
     }
 }

@@ -149,8 +149,12 @@ final class DirtyBitmaps {
             try {
                 monitor.run(
                         "block-export-add", "type", "nbd", "id", node, "node-name", node, "bitmaps", List.of(TAKEN));
-                return NbdBitmapReader.read(
+                BlockSet written = NbdBitmapReader.read(
                         machine.connect("nbd"), node, TAKEN, machine.host().tasks());
+                if (written.bytes() == 0) {
+                    throw new IOException("QEMU has counted writes to the disk, but lists none.");
+                }
+                return written;
             } finally {
                 monitor.run("nbd-server-stop");
             }

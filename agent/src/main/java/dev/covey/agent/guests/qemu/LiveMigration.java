@@ -84,11 +84,24 @@ final class LiveMigration {
                         .formatted(check.getKey()));
             }
         }
+        sendLastPages();
+        jobs.clear();
+    }
+
+    private void sendLastPages() throws IOException {
+        Clock clock = machine.host().clock();
+        long start = clock.nanos();
         monitor.run("migrate-continue", "state", "pre-switchover");
-        while (!poll().path("status").asString("").equals("completed")) {
+        for (String status = statusOf(poll()); !status.equals("completed"); status = statusOf(poll())) {
+            if (status.equals("pre-switchover") && clock.since(start).compareTo(monitor.timeout()) > 0) {
+                throw new IOException("QEMU does not send the last pages of the memory.");
+            }
             TaskRunner.pause(Duration.ofMillis(1));
         }
-        jobs.clear();
+    }
+
+    private static String statusOf(JsonNode migration) {
+        return migration.path("status").asString("none");
     }
 
     private long updateReplicas(WritePause pause) throws IOException {
@@ -99,7 +112,7 @@ final class LiveMigration {
 
     private void pauseWrites(WritePause.Round round) throws IOException {
         WritePause.Round.converge(round);
-        monitor.run("stop");
+        QemuEngine.pause(monitor);
         try {
             round.copy();
         } finally {
@@ -140,7 +153,11 @@ final class LiveMigration {
         monitor.run("migrate-set-parameters", "max-bandwidth", bandwidth, "downtime-limit", downtime);
         try (ServerSocketChannel _ = relay("memory-out", TransferRequest.Purpose.MIGRATION_MEMORY)) {
             monitor.run("migrate", "uri", "unix:memory-out.sock");
-            for (JsonNode state = poll(); !state.path("status").asString("").equals("pre-switchover"); state = poll()) {
+            for (JsonNode state = poll(); !statusOf(state).equals("pre-switchover"); state = poll()) {
+                if (List.of("none", "completed").contains(statusOf(state))) {
+                    throw new IOException("QEMU is not sending the memory. Its migration is in the state '%s'."
+                            .formatted(statusOf(state)));
+                }
                 long rounds = state.at("/ram/dirty-sync-count").asLong(0);
                 if (rounds > MAX_ROUNDS) {
                     throw new IOException(
@@ -181,8 +198,8 @@ final class LiveMigration {
     private JsonNode poll() throws IOException {
         migration.check();
         JsonNode state = monitor.run("query-migrate");
-        if (List.of("failed", "cancelled").contains(state.path("status").asString(""))) {
-            throw new IOException("Sending the memory failed: "
+        if (List.of("failed", "cancelled").contains(statusOf(state))) {
+            throw new IOException("QEMU failed to send the memory: "
                     + state.path("error-desc").asString("the target closed the connection"));
         }
         return state;
@@ -206,8 +223,7 @@ final class LiveMigration {
     /** Ends an outgoing migration, if one is in progress. QEMU then resumes the guest by itself. */
     static void cancel(QmpSession monitor, Clock clock) throws IOException {
         long start = clock.nanos();
-        while (!List.of("", "none", "completed", "failed", "cancelled")
-                        .contains(monitor.run("query-migrate").path("status").asString(""))
+        while (!List.of("none", "completed", "failed", "cancelled").contains(statusOf(monitor.run("query-migrate")))
                 || QemuEngine.status(monitor).equals("finish-migrate")) {
             if (QemuEngine.status(monitor).equals("inmigrate")) {
                 return;

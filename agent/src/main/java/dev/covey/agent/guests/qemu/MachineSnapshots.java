@@ -9,6 +9,7 @@ import dev.covey.agent.guests.watchdog.FreezeGuard;
 import dev.covey.agent.platform.host.DescriptorPassing;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.VolumeItem;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -70,7 +71,7 @@ public record MachineSnapshots(QemuEngine engine) implements VolumeUser {
     }
 
     private void take(QemuMachine machine, List<VolumeItem> volumes, String id) throws IOException {
-        try {
+        try (Closeable _ = () -> endMirrors(machine)) {
             startMirrors(machine, volumes, id);
             while (!haveCaughtUp(machine)) {
                 if (Thread.currentThread().isInterrupted()) {
@@ -79,10 +80,15 @@ public record MachineSnapshots(QemuEngine engine) implements VolumeUser {
                 TaskRunner.pause(POLL_INTERVAL);
             }
             whilePaused(machine, () -> complete(machine, volumes, id));
-        } finally {
-            try (QmpSession monitor = machine.monitor()) {
-                new BlockJobs(machine, monitor).clear();
-            }
+        }
+    }
+
+    private static void endMirrors(QemuMachine machine) throws IOException {
+        try (QmpSession monitor = machine.monitor()) {
+            new BlockJobs(machine, monitor).clear();
+        } catch (IOException e) {
+            machine.needsRecovery(true); // a job that is left would fail every later snapshot
+            throw e;
         }
     }
 
@@ -91,11 +97,11 @@ public record MachineSnapshots(QemuEngine engine) implements VolumeUser {
             machine.agent().freeze();
             try (QmpSession monitor = machine.monitor()) {
                 requireRunning(machine, monitor);
-                monitor.run("stop");
+                QemuEngine.pause(monitor);
                 try {
                     work.run();
                 } finally {
-                    monitor.run("cont");
+                    QemuEngine.unpause(monitor);
                 }
             } finally {
                 machine.agent().thaw();

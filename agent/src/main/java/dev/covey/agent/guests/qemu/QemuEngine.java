@@ -239,7 +239,7 @@ public final class QemuEngine implements InstanceEngine {
             machine.agent().reset();
             try (QmpSession monitor = machine.monitor()) {
                 monitor.run("system_reset"); // makes the firmware see the devices that were added
-                monitor.run("cont");
+                unpause(monitor);
             }
             machine.needsRecovery(false);
         } catch (IOException | ProblemException e) {
@@ -292,8 +292,24 @@ public final class QemuEngine implements InstanceEngine {
         }
     }
 
-    private static void resume(QmpSession monitor) throws IOException {
+    /** Returns once the guest runs no more, and its writes are on its disks. */
+    static void pause(QmpSession monitor) throws IOException {
+        monitor.run("stop");
+        if (status(monitor).equals("running")) {
+            throw new IOException("QEMU has not paused the guest.");
+        }
+    }
+
+    /** Returns once the guest has run again. */
+    static void unpause(QmpSession monitor) throws IOException {
         monitor.run("cont");
+        if (List.of("paused", "prelaunch", "postmigrate").contains(status(monitor))) {
+            throw new IOException("QEMU has not resumed the guest.");
+        }
+    }
+
+    private static void resume(QmpSession monitor) throws IOException {
+        unpause(monitor);
         // Switches learn on which port the guest's bridged interfaces are now.
         monitor.run("announce-self", "initial", 10, "max", 500, "rounds", 5, "step", 100);
     }
@@ -340,7 +356,10 @@ public final class QemuEngine implements InstanceEngine {
     }
 
     static String status(QmpSession monitor) throws IOException {
-        return monitor.run("query-status").path("status").asString("");
+        return monitor.run("query-status")
+                .path("status")
+                .stringValueOpt()
+                .orElseThrow(() -> new IOException("QEMU does not say whether the guest runs."));
     }
 
     /** Undoes what a failed migration or an interrupted snapshot or start has left. */

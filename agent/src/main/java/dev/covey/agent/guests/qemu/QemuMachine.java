@@ -12,6 +12,7 @@ import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
+import java.net.SocketException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
@@ -44,7 +45,6 @@ final class QemuMachine {
     static final String UEFI_VARIABLES = "uefi-variables.fd";
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final int MAX_FILE_BYTES = 4 << 20;
 
@@ -280,7 +280,7 @@ final class QemuMachine {
         monitorLock.lock();
         QmpSession session;
         try {
-            session = new QmpSession(connect("qmp"), COMMAND_TIMEOUT, host.tasks(), monitorLock::unlock);
+            session = new QmpSession(connect("qmp"), host.programs().limit().time(), host.tasks(), monitorLock::unlock);
             lastSession = session;
         } catch (IOException e) {
             monitorLock.unlock();
@@ -315,7 +315,12 @@ final class QemuMachine {
     }
 
     static SocketChannel connect(long pid, Path runDirectory, String socket) throws IOException {
-        SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket(pid, socket)));
+        SocketChannel channel;
+        try {
+            channel = SocketChannel.open(UnixDomainSocketAddress.of(socket(pid, socket)));
+        } catch (SocketException e) {
+            throw new IOException("Cannot connect to QEMU's socket '%s': %s".formatted(socket, e.getMessage()), e);
+        }
         if (!channel.getOption(ExtendedSocketOptions.SO_PEERCRED).user().equals(Files.getOwner(runDirectory))) {
             channel.close();
             throw new IOException("Another program listens on the virtual machine's socket.");

@@ -35,6 +35,9 @@ final class QmpSession implements AutoCloseable {
     private Duration timeout;
     private int nested;
 
+    /** The command whose time limit has closed the connection. Later commands fail because of it. */
+    private String unanswered = "";
+
     /** QEMU or the guest agent has understood a command and refused it. */
     static final class CommandRefused extends IOException {
         private static final long serialVersionUID = 1;
@@ -57,6 +60,11 @@ final class QmpSession implements AutoCloseable {
     QmpSession nest() {
         nested++;
         return this;
+    }
+
+    /** Returns how long a command may take. */
+    Duration timeout() {
+        return timeout;
     }
 
     /** Sets how long each further command may take. */
@@ -92,8 +100,10 @@ final class QmpSession implements AutoCloseable {
             JsonNode answer = synchronizing ? awaitToken((long) arguments[1]) : answer(in);
             return result(command, answer);
         } catch (ClosedChannelException e) {
+            unanswered = unanswered.isEmpty() ? command : unanswered;
             throw new IOException(
-                    "The virtual machine did not answer '%s' within %d s.".formatted(command, timeout.toSeconds()), e);
+                    "The virtual machine did not answer '%s' within %d s.".formatted(unanswered, timeout.toSeconds()),
+                    e);
         } finally {
             deadline.cancel();
         }

@@ -96,8 +96,8 @@ final class EngineFaultsTest extends EngineFaultsFixture {
         Throwable failure = catchThrowable(() -> {
             switch (operation) {
                 case MIGRATION -> migrate();
-                case BACKUP -> backUp(archive);
-                case SHUTDOWN -> shutDown();
+                case BACKUP -> source.agent().backUp(source.engine(), archive);
+                case SHUTDOWN -> source.agent().shutDown();
             }
         });
         faults = _ -> Optional.empty();

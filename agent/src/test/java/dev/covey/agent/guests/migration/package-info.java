@@ -1,0 +1,4 @@
+@NullMarked
+package dev.covey.agent.guests.migration;
+
+import org.jspecify.annotations.NullMarked;
