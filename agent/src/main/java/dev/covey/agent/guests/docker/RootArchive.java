@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipEncodingHelper;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -129,16 +130,17 @@ record RootArchive(List<ImageLayer> layers, String name, JsonNode settings) {
                 Map.of("Config", CONFIG, "RepoTags", name.isEmpty() ? List.of() : List.of(name), "Layers", files)));
     }
 
-    private static InputStream entry(String name, byte[] content) {
+    private static InputStream entry(String name, byte[] content) throws IOException {
         return new SequenceInputStream(Collections.enumeration(List.of(
                 header(name, content.length), new ByteArrayInputStream(content), zeros(padding(content.length)))));
     }
 
-    private static InputStream header(String name, long size) {
+    private static InputStream header(String name, long size) throws IOException {
         TarArchiveEntry entry = new TarArchiveEntry(name);
         entry.setSize(size);
         byte[] header = new byte[BLOCK];
-        entry.writeEntryHeader(header);
+        // Without the binary numbers of GNU tar, a size of 8 GiB or more is written as 0.
+        entry.writeEntryHeader(header, ZipEncodingHelper.getZipEncoding(StandardCharsets.UTF_8), true);
         return new ByteArrayInputStream(header);
     }
 
