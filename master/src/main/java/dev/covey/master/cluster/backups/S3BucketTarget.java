@@ -4,6 +4,7 @@ import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.master.platform.outbound.OutboundRequest;
 import dev.covey.master.platform.outbound.OutboundResponse;
 import dev.covey.pki.Sha256Digests;
+import dev.covey.runtime.task.TaskRunner;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +22,8 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -42,6 +45,9 @@ public record S3BucketTarget(S3Credentials access, String name, String prefix, I
     private static final Duration SILENCE = Duration.ofMinutes(5);
     private static final int LARGEST_ANSWER = 8 << 20;
     private static final int MAX_PAGES = 20;
+    private static final Set<Integer> PASSING_ERRORS = Set.of(429, 500, 502, 503, 504);
+    private static final int ATTEMPTS = 6;
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
 
     private static final String NOTHING = Sha256Digests.hex("");
     private static final Pattern CODE = Pattern.compile("<Code>([A-Za-z0-9.]{1,64})</Code>");
@@ -54,7 +60,7 @@ public record S3BucketTarget(S3Credentials access, String name, String prefix, I
             // The signature requires query parameters sorted by name.
             String from = next.isEmpty() ? "" : "continuation-token=" + encoded(next) + "&";
             URI uri = uri("", "?" + from + "delimiter=%2F&list-type=2&prefix=" + encoded(prefix));
-            S3ObjectPage objectPage = S3ObjectPage.read(send(request("GET", uri, NOTHING), ANSWER));
+            S3ObjectPage objectPage = S3ObjectPage.read(call(() -> request("GET", uri, NOTHING), ANSWER));
             objectPage.objects().stream()
                     .filter(object -> object.name().startsWith(prefix))
                     .map(o -> new Stored(o.name().substring(prefix.length()), o.bytes()))
@@ -72,28 +78,42 @@ public record S3BucketTarget(S3Credentials access, String name, String prefix, I
         if (Files.size(file) > LARGEST) {
             throw new IOException("the file exceeds the S3 upload limit of 5 GiB");
         }
-        byte[] _ = send(request("PUT", uri(object), hash(file)).body(file), TRANSFER);
+        String hash = hash(file);
+        byte[] _ = call(() -> request("PUT", uri(object), hash).body(file), TRANSFER);
     }
 
     @Override
     public void get(String object, Path into) throws IOException, InterruptedException {
-        try (OutboundResponse answer = request("GET", uri(object), NOTHING).send(TRANSFER)) {
-            check(answer);
-            try (OutputStream out = Files.newOutputStream(into)) {
-                answer.copyTo(out, LARGEST);
-            }
+        try (OutboundResponse answer = send(() -> request("GET", uri(object), NOTHING), TRANSFER);
+                OutputStream out = Files.newOutputStream(into)) {
+            answer.copyTo(out, LARGEST);
         }
     }
 
     @Override
     public void delete(String object) throws IOException, InterruptedException {
-        byte[] _ = send(request("DELETE", uri(object), NOTHING), ANSWER);
+        byte[] _ = call(() -> request("DELETE", uri(object), NOTHING), ANSWER);
     }
 
-    private static byte[] send(OutboundRequest request, Duration longest) throws IOException {
-        try (OutboundResponse answer = request.send(longest)) {
-            check(answer);
+    private static byte[] call(Supplier<OutboundRequest> request, Duration longest) throws IOException {
+        try (OutboundResponse answer = send(request, longest)) {
             return answer.bytes(LARGEST_ANSWER);
+        }
+    }
+
+    /** Returns a successful response. S3 services expect their clients to repeat a request after a server error. */
+    private static OutboundResponse send(Supplier<OutboundRequest> request, Duration longest) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            OutboundResponse answer = request.get().send(longest);
+            if (answer.status() / 100 == 2) {
+                return answer;
+            }
+            try (answer) {
+                if (!PASSING_ERRORS.contains(answer.status()) || attempt == ATTEMPTS) {
+                    throw failure(answer);
+                }
+            }
+            TaskRunner.pause(FIRST_PAUSE.multipliedBy(1L << (attempt - 1)));
         }
     }
 
@@ -105,14 +125,11 @@ public record S3BucketTarget(S3Credentials access, String name, String prefix, I
         return request;
     }
 
-    private static void check(OutboundResponse answer) throws IOException {
-        if (answer.status() / 100 == 2) {
-            return;
-        }
+    private static IOException failure(OutboundResponse answer) throws IOException {
         Matcher code = CODE.matcher(new String(answer.bytes(LARGEST_ANSWER), StandardCharsets.UTF_8));
         String why = code.find() ? code.group(1) : "HTTP " + answer.status();
         String message = "the S3 service returned " + why;
-        throw why.equals("NoSuchKey") ? new FileNotFoundException(message) : new IOException(message);
+        return why.equals("NoSuchKey") ? new FileNotFoundException(message) : new IOException(message);
     }
 
     private URI uri(String object) {

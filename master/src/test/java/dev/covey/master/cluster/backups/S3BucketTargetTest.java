@@ -3,14 +3,17 @@ package dev.covey.master.cluster.backups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.covey.master.TestPrograms;
 import dev.covey.master.cluster.backups.BackupTarget.Stored;
 import dev.covey.runtime.time.Clock;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +21,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -100,6 +104,31 @@ class S3BucketTargetTest {
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("NoSuchBucket");
         }
+    }
+
+    @Test
+    void aPassingErrorOfTheServiceFailsNoUpload() throws IOException, InterruptedException {
+        List<String> received = new CopyOnWriteArrayList<>();
+        HttpServer busy =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", exchange -> {
+                    try (exchange) {
+                        received.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+                        exchange.sendResponseHeaders(received.size() == 1 ? 503 : 200, -1);
+                    }
+                });
+        busy.start();
+        try {
+            URI endpoint = URI.create("http://127.0.0.1:" + busy.getAddress().getPort());
+            new S3BucketTarget(
+                            new S3Credentials(endpoint, "us-east-1", "id", "secret"),
+                            "lab",
+                            "",
+                            InstantSource.fixed(Server.now()))
+                    .put("one.backup", Files.writeString(disk.resolve("file"), "all of it"));
+        } finally {
+            busy.stop(0);
+        }
+        assertThat(received).containsExactly("all of it", "all of it");
     }
 
     @Test
