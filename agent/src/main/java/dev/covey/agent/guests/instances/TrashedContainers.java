@@ -6,6 +6,7 @@ import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.TrashedRootItem;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,7 +83,7 @@ final class TrashedContainers {
                             .setDiskFull(full)
                             .build());
         }
-        return statuses;
+        return Collections.unmodifiableMap(statuses);
     }
 
     /**
