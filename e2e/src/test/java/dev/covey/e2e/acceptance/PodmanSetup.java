@@ -123,7 +123,7 @@ public final class PodmanSetup {
                 [ ! -e usr/bin/sshd ] || mv usr/bin/sshd usr/sbin/
                 [ ! -e usr/bin/sshd-session ] || { mkdir -p usr/lib/openssh && mv usr/bin/sshd-* usr/lib/openssh/; }
                 [ ! -e usr/bin/bash ] || ln -sfn /usr/bin/bash bin/bash
-                { ldd %1$s 2>/dev/null; ldd "$JAVA/lib/server/libjvm.so"; } |
+                LD_LIBRARY_PATH=/lib/$(uname -m)-linux-gnu ldd %1$s "$JAVA/lib/server/libjvm.so" 2>/dev/null |
                     grep -o '/[^ :]*' | sort -u |
                     while read -r each; do
                         [ -f "$each" ] || continue
