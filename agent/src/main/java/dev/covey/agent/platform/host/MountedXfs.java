@@ -6,7 +6,9 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Measures, limits, syncs and thaws a mounted XFS. For one thread. While it is open, the file system stays mounted.
@@ -18,6 +20,7 @@ import java.util.Optional;
 public final class MountedXfs implements Closeable {
     private static final int CLOSE_ON_EXEC = 0x80000;
     private static final long GEOMETRY_V1 = 0x80705864L;
+    private static final long COUNTS = 0x80205871L;
     private static final long GET_RESERVED_BLOCKS = 0x80105873L;
     private static final long SET_RESERVED_BLOCKS = 0xC0105872L;
     private static final int GEOMETRY_BYTES = 112;
@@ -35,6 +38,9 @@ public final class MountedXfs implements Closeable {
     private static final double TREES = 0.007;
 
     private static final double TREES_WITH_REVERSE_MAP = 0.0191;
+
+    /** The results of {@link #hiddenBlocks}, which depend only on the kernel and the geometry. */
+    private static final Map<Geometry, Long> HIDDEN_BLOCKS = new ConcurrentHashMap<>();
 
     private final Arena arena = Arena.ofAuto();
     private final LibraryCalls library = new LibraryCalls(arena);
@@ -88,7 +94,15 @@ public final class MountedXfs implements Closeable {
     public void limit(long bytes) throws IOException {
         Geometry geometry = geometry();
         long usual = geometry.usuallyReserved();
-        long wanted = Math.max(usual, (geometry.usableBytes() - bytes) / geometry.blockBytes());
+        if (!HIDDEN_BLOCKS.containsKey(geometry)) {
+            reserve(usual, usual); // they can be measured only while more than them is free
+        }
+        reserve(
+                Math.max(usual, (geometry.usableBytes() - bytes) / geometry.blockBytes() - hiddenBlocks(geometry)),
+                usual);
+    }
+
+    private void reserve(long wanted, long usual) throws IOException {
         MemorySegment reserved = reserved();
         long present = reserved.getAtIndex(ValueLayout.JAVA_LONG, 0);
         if (present == wanted || (wanted == usual && present <= DEFAULT_RESERVED_BLOCKS)) {
@@ -124,13 +138,39 @@ public final class MountedXfs implements Closeable {
     /** Returns its space; empty while it is frozen, because XFS then gives up its reserved blocks. */
     public Optional<XfsSpace> space() throws IOException {
         long[] before = reserved().toArray(ValueLayout.JAVA_LONG);
-        long free = FileSystemRoom.of(opened()).usableBytes();
+        long shown = shownFreeBytes();
         if (before[0] == 0 || reserved().getAtIndex(ValueLayout.JAVA_LONG, 0) == 0) {
             return Optional.empty();
         }
         Geometry geometry = geometry();
-        long filled = geometry.usableBytes() - before[1] * geometry.blockBytes() - free;
-        return Optional.of(new XfsSpace(Math.max(0, filled), geometry.ownBytes()));
+        long hidden = hiddenBlocks(geometry) * geometry.blockBytes();
+        long free = Math.max(shown / 2, shown - hidden);
+        long filled = geometry.usableBytes() - hidden - before[1] * geometry.blockBytes() - free;
+        return Optional.of(new XfsSpace(Math.max(0, filled), geometry.ownBytes() + hidden));
+    }
+
+    /** Some kernels let the figure wrap around when nothing is free. */
+    private long shownFreeBytes() throws IOException {
+        return Math.max(0, FileSystemRoom.of(opened()).usableBytes());
+    }
+
+    /**
+     * Returns the blocks that statvfs(3) shows as free, although nothing can be written to them. Linux 6.18 has none.
+     * Linux 7.3 has about 0.8 % of the disk, and shows as many of them as there are blocks that are really free.
+     */
+    private long hiddenBlocks(Geometry geometry) throws IOException {
+        Long known = HIDDEN_BLOCKS.get(geometry);
+        if (known != null) {
+            return known;
+        }
+        MemorySegment counts = arena.allocate(ValueLayout.JAVA_LONG, 4);
+        library.call("ioctl", descriptor, COUNTS, counts.address());
+        long free = Math.max(0, counts.getAtIndex(ValueLayout.JAVA_LONG, 0));
+        long hidden = Math.max(0, shownFreeBytes() / geometry.blockBytes() - free);
+        if (hidden < free / 2) {
+            HIDDEN_BLOCKS.put(geometry, hidden);
+        }
+        return hidden;
     }
 
     /** Returns the blocks that it is to reserve, and those that it has got. */
