@@ -23,6 +23,12 @@ final class BreakingChangesTest {
     /** buf's exit code when it has findings. */
     private static final int BUF_FINDINGS = 100;
 
+    /** Clients must expect new fields, states and protocols (docs/upgrading.md). */
+    private static final List<String> TOLERATED = List.of(
+            "response-property-enum-value-added",
+            "response-optional-property-added",
+            "response-required-property-added");
+
     private final Path release = ReleaseSamples.previous().folder();
 
     @TempDir
@@ -70,8 +76,7 @@ final class BreakingChangesTest {
                 """.formatted(work, release, TestMachines.program("oasdiff", "COVEY_OASDIFF"), checkout));
         return Json.readTree(Json.utf8(findings))
                 .valueStream()
-                // Clients must expect new states and protocols (docs/upgrading.md).
-                .filter(change -> !change.path("id").asString().equals("response-property-enum-value-added"))
+                .filter(change -> !TOLERATED.contains(change.path("id").asString()))
                 .map(change -> "%s %s: %s."
                         .formatted(
                                 change.path("operation").asString(""),
