@@ -103,7 +103,7 @@ final class CompletionParser {
                 .filter(p -> p.index().contains(positionals))
                 .findFirst()
                 .ifPresent(p -> found.addAll(of(p)));
-        return found;
+        return List.copyOf(found);
     }
 
     private List<String> commands() {

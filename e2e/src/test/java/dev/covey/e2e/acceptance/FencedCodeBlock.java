@@ -103,7 +103,7 @@ public record FencedCodeBlock(String place, String language, Map<String, String>
                 all.getLast().answer().add(line);
             }
         }
-        return all;
+        return List.copyOf(all);
     }
 
     /**

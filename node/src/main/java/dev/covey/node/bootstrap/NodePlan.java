@@ -140,6 +140,6 @@ public record NodePlan(
                             .formatted(publicAddress)
                     + " Set --public-address if users or nodes connect from elsewhere.");
         }
-        return notes;
+        return List.copyOf(notes);
     }
 }

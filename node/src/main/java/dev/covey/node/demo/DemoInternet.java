@@ -63,7 +63,10 @@ record DemoInternet(DemoListener masquerade, DemoListener downloads) {
         byte[] content = new byte[FILE_BYTES];
         out.write(DemoTraffic.ascii("HTTP/1.0 200 OK\r\n\r\n"));
         out.write(content);
-        while (endless) {
+        if (!endless) {
+            return;
+        }
+        while (true) { // until the client closes the connection
             TaskRunner.pause(STREAM_INTERVAL);
             out.write(content);
         }

@@ -82,7 +82,7 @@ public final class DoctorChecks {
             findings.add(core());
             findings.addAll(worker(node.get(), seen, trial));
         }
-        return findings;
+        return List.copyOf(findings);
     }
 
     /** Without a master's answer the purposes are unknown, and only a worker that has had containers tries them. */

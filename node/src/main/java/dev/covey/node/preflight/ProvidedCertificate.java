@@ -40,7 +40,7 @@ public final class ProvidedCertificate {
                     "%s does not cover '%s': it is for %s. Give --public-address one of its names, or another certificate."
                             .formatted(certificate, address, names.isEmpty() ? "no host" : String.join(", ", names)));
         }
-        return faults;
+        return List.copyOf(faults);
     }
 
     /** Returns true if the default trust store accepts the certificate, as browsers would. */

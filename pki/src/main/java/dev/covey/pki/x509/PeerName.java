@@ -86,7 +86,7 @@ public record PeerName(String clusterId, Kind kind, String id) {
                     uris.add(String.valueOf(name.get(1)));
                 }
             }
-            return uris;
+            return List.copyOf(uris);
         } catch (CertificateParsingException e) {
             return List.of();
         }

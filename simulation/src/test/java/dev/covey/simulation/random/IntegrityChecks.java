@@ -22,6 +22,7 @@ import java.util.WeakHashMap;
 final class IntegrityChecks {
 
     /** The name in each specification, by the identity of its bytes. Most rows stay the same from check to check. */
+    @SuppressWarnings("UndefinedEquals")
     private static final Map<byte[], String> NAMES = Collections.synchronizedMap(new WeakHashMap<>());
 
     private final Resources store;

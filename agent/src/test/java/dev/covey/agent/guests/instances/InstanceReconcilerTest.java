@@ -115,7 +115,7 @@ final class InstanceReconcilerTest extends ReconcilerFixture {
         assertThat(starts).isBetween(5, 30);
         engine.containers.put("a", new InstanceEngine.Container("c", false, 7));
         step(Duration.ofMinutes(2));
-        assertThat(report.current().getItems(0).getWhy()).isNotNull();
+        assertThat(engine.runs()).as("it is never given up").isTrue();
     }
 
     @Test

@@ -23,16 +23,6 @@ import tools.jackson.databind.JsonNode;
 
 /** A real QEMU whose monitor is behind a relay that lets commands go wrong. It runs one machine at a time. */
 final class FaultyQemu implements AutoCloseable {
-    private static final String PROGRAM = """
-            #!/bin/sh
-            case "$*" in *qmp.sock*) socat UNIX-LISTEN:qmp.sock,fork,unlink-early TCP:127.0.0.1:%d,nodelay & esac
-            for word; do
-                shift
-                case "$word" in unix:qmp.sock*) word="unix:real.sock,server=on,wait=off"; esac
-                set -- "$@" "$word"
-            done
-            exec /usr/bin/qemu-system-x86_64 "$@"
-            """;
 
     private final ServerSocket listener = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
     private final Path runDirectory;
@@ -52,8 +42,7 @@ final class FaultyQemu implements AutoCloseable {
         this.faults = faults;
         Files.setPosixFilePermissions(
                 Files.writeString(
-                        Files.createDirectories(bin).resolve("qemu-system-x86_64"),
-                        PROGRAM.formatted(listener.getLocalPort())),
+                        Files.createDirectories(bin).resolve("qemu-system-x86_64"), program(listener.getLocalPort())),
                 PosixFilePermissions.fromString("rwxr-xr-x"));
         tasks.executeHeavy(() -> {
             while (!listener.isClosed()) {
@@ -64,6 +53,19 @@ final class FaultyQemu implements AutoCloseable {
                 }
             }
         });
+    }
+
+    private static String program(int port) {
+        return """
+            #!/bin/sh
+            case "$*" in *qmp.sock*) socat UNIX-LISTEN:qmp.sock,fork,unlink-early TCP:127.0.0.1:%d,nodelay & esac
+            for word; do
+                shift
+                case "$word" in unix:qmp.sock*) word="unix:real.sock,server=on,wait=off"; esac
+                set -- "$@" "$word"
+            done
+            exec /usr/bin/qemu-system-x86_64 "$@"
+            """.formatted(port);
     }
 
     private void relay(Socket agent) throws IOException {

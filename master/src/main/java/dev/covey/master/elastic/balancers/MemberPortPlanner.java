@@ -18,6 +18,7 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.MemberPortGroup;
 import dev.covey.wire.v1.MemberPortsItem;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -68,7 +69,7 @@ public record MemberPortPlanner(Resources resources) {
                             .addAllTrustedProxies(proxies.getOrDefault(cluster, List.of()))));
             items.put(node, item.build());
         });
-        return items;
+        return Collections.unmodifiableMap(items);
     }
 
     private static List<Integer> tcpPorts(List<PublishedPort> ports) {

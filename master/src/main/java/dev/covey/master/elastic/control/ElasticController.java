@@ -121,7 +121,7 @@ public final class ElasticController implements Controller {
         }
         Set<String> keys = new TreeSet<>(new SiteDirectory(resources).owners());
         resources.view().list(ElasticState.PREFIX).stream().map(StoreRow::id).forEach(keys::add);
-        return keys;
+        return List.copyOf(keys);
     }
 
     @Override

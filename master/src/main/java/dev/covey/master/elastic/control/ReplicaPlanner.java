@@ -156,7 +156,7 @@ record ReplicaPlanner(
             picked.add(next);
             counts.add(next.worker(), -1);
         }
-        return picked;
+        return List.copyOf(picked);
     }
 
     private boolean isDrained(ElasticMember member) {

@@ -234,7 +234,7 @@ public final class RepositoryJob implements OperationJob {
                             () -> failures.add("There is no instance '%s'. Restore it, or take it out of the schedule."
                                     .formatted(name)));
         }
-        return named;
+        return List.copyOf(named);
     }
 
     /** Returns why the backup failed; empty if it did not. */

@@ -159,7 +159,7 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                         .setKey(volume.resource().key().toString())
                         .setVolume(item)
                         .build()));
-        return all;
+        return List.copyOf(all);
     }
 
     /** A worker of release 0.2.0 could leave an incomplete snapshot beside a replica. */

@@ -80,7 +80,7 @@ public record RequestTarget(String path, String rawQuery, List<String> segments,
             }
             segments.add(segment);
         }
-        return segments;
+        return List.copyOf(segments);
     }
 
     private static Map<String, String> parameters(String query) {

@@ -122,7 +122,7 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
             }
             items.add(item(inbound, chain.get(i), egress(settings, i == 0, exit).setChain(place)));
         }
-        return items;
+        return List.copyOf(items);
     }
 
     /** It depends on the previous worker, so one that leaves the chain cannot log in any more. The entry has none. */
