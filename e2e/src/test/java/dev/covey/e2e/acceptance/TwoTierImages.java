@@ -27,7 +27,8 @@ public final class TwoTierImages {
                     --exclude={'config-3*','_dbm*','_sqlite3*','_test*','_codecs_*','cp[0-9]*'} "$@" 2>/dev/null |
                     tar -xf - || true
                 # The image has no ld.so.cache, so it needs Debian's own libraries, at their usual place.
-                LD_LIBRARY_PATH=/lib/$(uname -m)-linux-gnu find . -type f \\( -name '*.so' -o -path '*bin/*' \\) -exec ldd {} + 2>/dev/null |
+                LD_LIBRARY_PATH=/lib/$(uname -m)-linux-gnu \\
+                    find . -type f \\( -name '*.so' -o -path '*bin/*' \\) -exec ldd {} + 2>/dev/null |
                     grep -o '\\s/[^ :]*' | sort -u | while read -r each; do install -D "$each" ".$each"; done
             }
             """;
