@@ -93,6 +93,15 @@ final class GuestCluster implements AutoCloseable {
                 new ObservedVolume(replica, name + "-r0", 1, ReportedState.ACTIVE, "", false, Optional.of(now())));
     }
 
+    /** Adds what a failover leaves of a {@link #volume}: a copy with a snapshot that is older than itself. */
+    void supersededCopy(String name) {
+        var snapshot = new VolumeSpec.VolumeSnapshot("s1", "old", Instant.EPOCH, 1L << 30, 0);
+        seed.create(
+                name,
+                VolumeSpec.of(1L << 30, "", new VolumeSpec.Origin("w2", "", name + "-0"))
+                        .withSnapshots(List.of(snapshot)));
+    }
+
     private void put(String row, Record value) {
         seed.commit(new TransactionBuilder(local.fixture.store.view()).put(row, Json.bytes(value)));
     }

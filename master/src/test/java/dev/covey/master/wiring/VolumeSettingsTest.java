@@ -137,6 +137,9 @@ final class VolumeSettingsTest {
         assertThat(cluster.covey("volume delete-snapshot log old --yes").err()).contains("covers all volumes");
         assertThat(cluster.covey("snapshot rollback db old --yes").err()).contains("'db' is running");
 
+        cluster.supersededCopy("data-before-failover");
+        assertThat(cluster.covey("snapshot rollback db old --yes").err()).contains("'db' is running");
+
         cluster.volume("detached", "w1", "", VolumeStatus.State.READY);
         assertThat(cluster.covey("snapshot rollback db old --yes").err())
                 .contains("'detached' is a part of this snapshot");

@@ -67,7 +67,7 @@ final class SnapshotScope {
         }
         for (var resource : resources.list(GuestKinds.VOLUME)) {
             PlacedVolume volume = PlacedVolume.of(resources, resource);
-            if (volume.hasSnapshot(snapshot)
+            if (wasPartOf(volume, snapshot)
                     && attached.stream().noneMatch(each -> each.id().equals(volume.id()))) {
                 throw CommandPreconditions.conflict(
                         "partial_rollback",
@@ -78,6 +78,14 @@ final class SnapshotScope {
                                         .orElse(volume.name() + "'")));
             }
         }
+    }
+
+    /** The copy that a failover or a migration leaves behind has its original's snapshots, but is no part of them. */
+    private static boolean wasPartOf(PlacedVolume volume, String snapshot) {
+        return volume.snapshots().stream()
+                .filter(each -> each.id().equals(snapshot))
+                .anyMatch(each -> volume.spec().origin().copy().isEmpty()
+                        || !each.at().isBefore(volume.resource().meta().createdAt()));
     }
 
     private static List<PlacedVolume> ofVolume(
