@@ -39,7 +39,8 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
      */
     String target(String requested) {
         String source = requireMovable();
-        WorkerInventory workers = WorkerInventory.without(resources, instance.id());
+        WorkerInventory workers = WorkerInventory.without(
+                resources, group.members().stream().map(Resource::id).collect(Collectors.toSet()));
         List<WorkerInstanceSpec> specs = group.members().stream()
                 .map(member -> requested.isEmpty() ? member.spec() : unpinned(member.spec()))
                 .toList();

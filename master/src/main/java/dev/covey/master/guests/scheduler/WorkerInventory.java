@@ -43,15 +43,20 @@ public final class WorkerInventory {
      * @param silent whether a node is unreachable, regardless of its stored state
      */
     public WorkerInventory(Resources resources, Predicate<String> silent) {
-        this(resources, silent, "");
+        this(resources, silent, Set.of());
     }
 
     /** Reads all workers as they would be without one instance, to check a change to it. */
     public static WorkerInventory without(Resources resources, String instance) {
-        return new WorkerInventory(resources, _ -> false, instance);
+        return without(resources, Set.of(instance));
     }
 
-    private WorkerInventory(Resources resources, Predicate<String> silent, String ignored) {
+    /** The same for instances that move together. */
+    public static WorkerInventory without(Resources resources, Set<String> instances) {
+        return new WorkerInventory(resources, _ -> false, instances);
+    }
+
+    private WorkerInventory(Resources resources, Predicate<String> silent, Set<String> ignored) {
         this.resources = resources;
         this.silent = silent;
         for (Resource<NodeSpec, NodeStatus> node : resources.list(CoreKinds.NODE)) {
@@ -65,7 +70,7 @@ public final class WorkerInventory {
                 .filter(claim -> !claim.use().isInstance())
                 .forEach(this::occupy);
         resources.list(GuestKinds.WORKER_INSTANCE).stream()
-                .filter(instance -> !instance.id().equals(ignored))
+                .filter(instance -> !ignored.contains(instance.id()))
                 .forEach(this::take);
         // The trash gives its space up when the disk needs it.
         resources.list(GuestKinds.VOLUME).stream()
@@ -204,7 +209,7 @@ public final class WorkerInventory {
                         .filter(c -> c.containers() || c.machines().isPresent())
                         .isPresent()
                 ? Optional.empty()
-                : Optional.of("without Podman, Docker or QEMU (run 'covey node prepare NODE')");
+                : Optional.of("without a working Podman, Docker or QEMU (run 'covey node prepare NODE')");
     }
 
     /** Refuses a change that the instance's worker cannot honour. */

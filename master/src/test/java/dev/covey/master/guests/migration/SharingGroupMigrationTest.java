@@ -12,6 +12,7 @@ import dev.covey.model.ReportedState;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.OperationSpec;
 import dev.covey.model.guests.InstanceClass;
+import dev.covey.model.guests.InstanceSpec;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -97,6 +98,34 @@ final class SharingGroupMigrationTest extends SharingGroupFixture {
         assertThat(migrations()).noneMatch(InstanceMigration::isActive);
         assertThat(PlacedVolume.find(resources(), "rows").location().copy()).isEqualTo("rows-0");
         assertThat(trash()).isEmpty();
+    }
+
+    /** A project's services with a common volume also have an affinity. */
+    @Test
+    void theAffinityOfItsOwnMembersDoesNotHoldAGroup() {
+        createMovableGroup();
+        for (String id : List.of("app", "db")) {
+            change(id, spec -> spec.with(new InstanceSpec.Placement("", "", "", "shop/db", "")));
+        }
+
+        advance("b", InstanceMigration.Phase.COPYING);
+
+        assertThat(migrations()).hasSize(2).allMatch(InstanceMigration::isActive);
+    }
+
+    @Test
+    void aReversalIsRecordedSoThatTheReplicaStaysInTheNextMove() {
+        switchTo("c");
+        for (String id : List.of("app", "db")) {
+            report(id, "c", ReportedState.ACTIVE);
+            change(id, spec -> spec.with(spec.options().withProtect(true)));
+        }
+        for (String id : VOLUMES) {
+            PlacedVolume volume = PlacedVolume.find(resources(), id);
+
+            assertThat(volume.replicaNode()).contains("a");
+            assertThat(volume.spec().replication().orElseThrow().node()).isEqualTo("a");
+        }
     }
 
     @Test
