@@ -194,7 +194,7 @@ public final class GuestComponent implements AgentProduct {
 
     @Override
     public void addTo(Capacity.Builder capacity) {
-        capacity.setContainers(engines.docker().isAvailable())
+        capacity.setContainers(engines.docker().isUsable())
                 .setWatchdog(leases.watchdog().isAvailable())
                 .setArchitecture(DockerEngine.ARCHITECTURE)
                 .setTunnelKey(tunnels.key());

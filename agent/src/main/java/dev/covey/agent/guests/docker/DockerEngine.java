@@ -87,6 +87,7 @@ public final class DockerEngine implements InstanceEngine {
     private final AtomicInteger starting = new AtomicInteger();
     private final AppArmorProfile profile;
     private final ResourceKeeper profileKeeper;
+    private final ResourceKeeper probeKeeper;
 
     /**
      * Where containers keep what the engine does not.
@@ -139,6 +140,7 @@ public final class DockerEngine implements InstanceEngine {
         this.forwardsKeeper = host.keeper();
         this.profile = new AppArmorProfile(programs);
         this.profileKeeper = host.keeper();
+        this.probeKeeper = host.keeper();
         this.roots = new ContainerRoots(access, repository + "-root", usage());
         this.kept = new KeptRoots(storage, roots, networks, clock);
         this.data = new ContainerData(storage, roots, mounts.archives(), kept, programs);
@@ -154,6 +156,20 @@ public final class DockerEngine implements InstanceEngine {
     @Override
     public boolean isAvailable() {
         return choice.isAvailable();
+    }
+
+    @Override
+    public void setNeeded(boolean needed) {
+        if (needed && isAvailable()) {
+            probeKeeper.watch(new EngineProbe(access));
+        } else {
+            probeKeeper.release();
+        }
+    }
+
+    /** Returns whether the engine is there, and has not stopped answering. Does not contact it. */
+    public boolean isUsable() {
+        return isAvailable() && !probeKeeper.isBroken();
     }
 
     @Override

@@ -97,6 +97,9 @@ public interface InstanceEngine {
     /** Returns whether the engine is available, if possible without contacting it. */
     boolean isAvailable();
 
+    /** Tells it whether instances are on this worker or would fail over to it. A fault then degrades the node. */
+    default void setNeeded(boolean needed) {}
+
     /** Returns the protections that this worker cannot give its instances, as messages. */
     default List<String> warnings() {
         return List.of();

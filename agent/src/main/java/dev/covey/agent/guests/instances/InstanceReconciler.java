@@ -146,12 +146,14 @@ public final class InstanceReconciler implements StepLoop.Step {
         Map<String, InstanceItem> wanted = own(instances(section, PREFIX));
         Map<String, InstanceItem> assigned = own(instances(section, ""));
         Set<String> deleted = trashed.read(section, assigned.keySet());
+        boolean standsBy = !standbyImages().isEmpty();
+        engine.setNeeded(standsBy || !assigned.isEmpty());
         if (assigned.isEmpty() && (history.known().isEmpty() || !engine.isAvailable())) {
             report.items(source + "/trash", Map.of());
             report.items(source, Map.of());
             report.disks(source, Map.of());
             pruneStandbyImages();
-            return IDLE;
+            return standsBy ? POLL_INTERVAL : IDLE; // the masters learn from the capacity that the engine is broken
         }
         Map<String, ItemStatus> statuses = new TreeMap<>();
         try {

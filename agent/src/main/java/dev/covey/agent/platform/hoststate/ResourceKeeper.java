@@ -195,7 +195,7 @@ public final class ResourceKeeper {
         retryAt = now + Math.min(HostState.INTERVAL.toNanos() * failures, MAX_PAUSE.toNanos()) * 9 / 10;
         if (failures == FAILURES_UNTIL_DEGRADED) {
             LOG.warn("this node is degraded: {} {}", cause, remedy);
-            String firstLine = cause.lines().findFirst().orElse("");
+            String firstLine = cause.lines().findFirst().orElse("").replaceFirst("\\.?$", ".");
             host.failed(
                     this, DisplayNames.abbreviated(firstLine, MAX_PROBLEM_LENGTH - remedy.length() - 2) + " " + remedy);
         }

@@ -1,9 +1,11 @@
 package dev.covey.master.guests.instances;
 
+import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.instances.status.OwnDiskData;
 import dev.covey.master.guests.placement.FailoverCheck;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.placement.SharingGroup;
+import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeSpec;
@@ -125,6 +127,12 @@ public record ProtectionView(
                         resources.require(CoreKinds.NODE, each.node()).spec().availability()
                                 != NodeSpec.Availability.ACTIVE)) {
             return Optional.of("its replicas' worker is out of service");
+        }
+        if (!InstanceShape.isMachine(resources, spec)
+                && replicas.stream()
+                        .flatMap(each -> ObservedNode.of(resources.view(), each.node()).capacity().stream())
+                        .anyMatch(capacity -> !capacity.containers())) {
+            return Optional.of("its replicas' worker has no working container engine");
         }
         return group.volumes().stream()
                 .filter(volume -> volume.resource()

@@ -2,6 +2,7 @@ package dev.covey.master.guests.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.instances.AcceptFailover;
 import dev.covey.master.guests.instances.ProtectionView;
 import dev.covey.master.guests.instances.status.ObservedInstance;
@@ -48,6 +49,7 @@ final class SharingGroupFailoverTest extends SharingGroupFixture {
         "pinned, is pinned",
         "own data, together with instance 'db'",
         "no replica, without its volumes",
+        "broken engine, without a working Podman",
         "later replica, another moment"
     })
     void oneMemberHoldsAllBack(String db, String why) {
@@ -61,6 +63,20 @@ final class SharingGroupFailoverTest extends SharingGroupFixture {
                         new ObservedInstance("a", ReportedState.ACTIVE, "").withDeclaredPaths(List.of("/db")));
             case "no replica" ->
                 engine.seed.change(GuestKinds.VOLUME, "rows", spec -> spec.withReplication(Optional.empty()));
+            case "broken engine" ->
+                put(
+                        ObservedNode.row("c"),
+                        ObservedNode.NONE.withCapacity(Optional.of(new ObservedNode.Capacity(
+                                4000,
+                                8 * GIBIBYTE,
+                                100 * GIBIBYTE,
+                                false,
+                                true,
+                                false,
+                                "",
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty()))));
             default -> {
                 engine.pass(Duration.ofSeconds(10));
                 replicate(List.of("rows"));
