@@ -118,7 +118,8 @@ public record VolumeFullness(Resources resources, PlacedVolume volume) {
         if (now.level() == before()) {
             return Optional.empty();
         }
-        String figures = "It holds %d of %d MiB. ".formatted(now.usedBytes() >> 20, now.maxBytes() >> 20);
+        String figures = "It holds %d of %d MiB. "
+                .formatted(now.usedBytes() >> 20, Math.max(now.usedBytes(), now.maxBytes()) >> 20);
         return switch (now.level()) {
             case HAS_ROOM -> event(EventSpec.Severity.NOTICE, "volume_has_room", "has room again.");
             case NEARLY_FULL ->

@@ -70,7 +70,10 @@ public enum VolumeWorkload implements WorkloadKind {
         return resources.list(GuestKinds.VOLUME).stream()
                 .map(volume -> PlacedVolume.of(resources, volume))
                 .filter(volume -> isOn(volume, node))
-                .map(PlacedVolume::name);
+                .map(volume -> volume.spec()
+                        .trashed()
+                        .map(mark -> mark.name() + " (in the trash)")
+                        .orElse(volume.name()));
     }
 
     private boolean isOn(PlacedVolume volume, String node) {

@@ -100,7 +100,10 @@ public record InstanceRescheduler(
         if (silence.isLost(node)) {
             return Optional.of(
                     singleton
-                            ? before.because("Its worker is not responding, but its lease has not run out yet.")
+                            ? before.because(
+                                    silence.isStoodInFor(node)
+                                            ? "Its worker's agent is down. It keeps running, but its volumes are not replicated."
+                                            : "Its worker is not responding, but its lease has not run out yet.")
                             : unreachable(
                                     before,
                                     "All nodes of its zone stopped responding. It is started elsewhere after a minute."));

@@ -58,6 +58,11 @@ record WorkerSilenceTracker(NodeLiveness liveness, StoreView view, long now) {
         return RecordedLease.of(view, node).timeouts();
     }
 
+    /** Returns whether the stand-in for the worker's agent is renewing its leases. */
+    boolean isStoodInFor(String node) {
+        return isLost(node) && sinceRenewal(node).compareTo(LOST.dividedBy(2)) < 0;
+    }
+
     /** Returns whether the worker's singleton leases should no longer be renewed. */
     boolean isLeaseRevoked(String node) {
         return sinceRenewal(node).compareTo(timeouts(node).withdrawn()) >= 0;

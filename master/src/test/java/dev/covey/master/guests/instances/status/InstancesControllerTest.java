@@ -304,6 +304,7 @@ final class InstancesControllerTest {
             standIns.put("w", bench.clock.nanos());
         }
         assertThat(status("a").state()).isEqualTo(State.RUNNING);
+        assertThat(status("a").why()).contains("agent is down");
         pass(24, "v");
         assertThat(status("a").node()).isEqualTo("w");
         pass(2, "v");
