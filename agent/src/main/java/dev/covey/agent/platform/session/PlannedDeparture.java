@@ -26,10 +26,13 @@ public final class PlannedDeparture {
     private static final Duration ANNOUNCEMENT = Duration.ofSeconds(15);
 
     /**
-     * How long a machine that shuts down waits for a master that it has lost. That covers a change of the active
-     * master. Its singletons need the rest of their leases to shut down, or the watchdog kills them.
+     * How long a machine that shuts down waits for a master that it does not have. Its singletons need the rest of
+     * their leases to shut down, or the watchdog kills them.
      */
     private static final Duration RECONNECTION = Duration.ofSeconds(3);
+
+    /** The same after it has lost the master during its evacuation. Distant masters need 5 seconds to change. */
+    private static final Duration CHANGE_OF_MASTER = Duration.ofSeconds(7);
 
     private static final Logger LOG = LoggerFactory.getLogger(PlannedDeparture.class);
 
@@ -40,6 +43,8 @@ public final class PlannedDeparture {
     private OptionalLong phaseBegan = OptionalLong.empty();
     private OptionalLong lastConnected = OptionalLong.empty();
     private Duration reconnectTimeout = ANNOUNCEMENT;
+    private boolean evacuates;
+    private boolean wasInTouch;
     private String logged = "";
 
     /** An action, and what to wait for afterwards. */
@@ -71,6 +76,7 @@ public final class PlannedDeparture {
      * @param shutDownInstances blocks until the instances have stopped and their volumes are replicated
      */
     public PlannedDeparture ofMachine(Runnable shutDownInstances) {
+        evacuates = true;
         announce(AbsenceKind.EVACUATION, EVACUATION);
         return ofCluster(shutDownInstances);
     }
@@ -114,12 +120,20 @@ public final class PlannedDeparture {
         return true;
     }
 
-    /** Only a singleton is worth waiting for a master that is offline. */
+    /** Returns how long to wait for a master that is offline. That is worth it only for work that needs one. */
+    private Duration patience() {
+        if (evacuates && wasInTouch) {
+            return CHANGE_OF_MASTER;
+        }
+        return runsSingletons.getAsBoolean() ? reconnectTimeout : Duration.ZERO;
+    }
+
     private boolean isWorthWaitingFor(String what, DeparturePhase phase, long now) {
         boolean inTouch = connected.getAsBoolean();
         lastConnected = OptionalLong.of(inTouch ? now : lastConnected.orElse(now));
-        boolean hopeless = !inTouch
-                && (!runsSingletons.getAsBoolean() || now - lastConnected.getAsLong() >= reconnectTimeout.toNanos());
+        wasInTouch |= inTouch;
+        boolean hopeless =
+                !inTouch && now - lastConnected.getAsLong() >= patience().toNanos();
         if (hopeless || now - phaseBegan.getAsLong() >= phase.timeout().toNanos()) {
             LOG.info("this node no longer waits for {}", what);
             return false;
