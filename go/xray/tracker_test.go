@@ -69,7 +69,9 @@ func startCore(t testing.TB) *testCore { return startCoreWith(t, vlessInbound) }
 
 // startCoreWith takes the inbound's fields. Whatever a client asks for, it reaches only loopback.
 func startCoreWith(t testing.TB, inbound string) *testCore {
-	reserved, port := listen()
+	// The core listens on all addresses, and earlier clients hold ports on others than 127.0.0.1.
+	reserved := must(net.Listen("tcp", ":0"))
+	port := reserved.Addr().(*net.TCPAddr).Port
 	c := &testCore{t: t, port: port, echo: startEcho(t), events: make(chan any, 100)}
 	config := must(serial.LoadJSONConfig(strings.NewReader(fmt.Sprintf(`{
 		"log": {"loglevel": "none"},
