@@ -121,7 +121,7 @@ public final class PlannedDeparture {
     }
 
     /** Returns how long to wait for a master that is offline. That is worth it only for work that needs one. */
-    private Duration patience() {
+    private Duration offlineTimeout() {
         if (evacuates && wasInTouch) {
             return CHANGE_OF_MASTER;
         }
@@ -133,7 +133,7 @@ public final class PlannedDeparture {
         lastConnected = OptionalLong.of(inTouch ? now : lastConnected.orElse(now));
         wasInTouch |= inTouch;
         boolean hopeless =
-                !inTouch && now - lastConnected.getAsLong() >= patience().toNanos();
+                !inTouch && now - lastConnected.getAsLong() >= offlineTimeout().toNanos();
         if (hopeless || now - phaseBegan.getAsLong() >= phase.timeout().toNanos()) {
             LOG.info("this node no longer waits for {}", what);
             return false;
