@@ -130,7 +130,7 @@ public final class ProtectionController implements Controller {
         String node = target.get().id();
         if (volumes.stream()
                 .allMatch(volume -> volume.replicaNode().equals(Optional.of(node)) || !volume.hasPoolOn(node))) {
-            return recordReversal(instance, volumes, context);
+            return ReconcilePlan.NOTHING;
         }
         VolumeSpec.Replication replication = volumes.stream()
                 .flatMap(volume -> volume.spec().replication().stream())
@@ -144,34 +144,6 @@ public final class ProtectionController implements Controller {
                 .forEach(volume ->
                         builder.update(volume.resource(), volume.spec().withReplication(Optional.of(replication))));
         return plan(instance, "is replicated to '%s'".formatted(target.get().name()), builder, context);
-    }
-
-    /**
-     * After a move to the replicas' worker, the settings name the volume's own worker. A migration to a third one would
-     * then give up the good replica, for a new one on the worker that is being left.
-     */
-    private static ReconcilePlan recordReversal(
-            Resource<WorkerInstanceSpec, InstanceStatus> instance,
-            List<PlacedVolume> volumes,
-            ReconcileContext context) {
-        List<PlacedVolume> reversed = volumes.stream()
-                .filter(volume -> volume.replicaNode().isPresent()
-                        && !volume.replicaNode()
-                                .equals(volume.spec().replication().map(VolumeSpec.Replication::node)))
-                .toList();
-        if (reversed.isEmpty() || instance.status().orElseThrow().state() == InstanceStatus.State.PENDING) {
-            return ReconcilePlan.NOTHING;
-        }
-        TransactionBuilder builder = context.newTransaction();
-        for (PlacedVolume volume : reversed) {
-            builder.update(
-                    volume.resource(),
-                    volume.spec()
-                            .withReplication(volume.replicaNode()
-                                    .map(volume.spec().replication().orElseThrow()::to)));
-        }
-        InstanceMigration.expectUnchanged(context.view(), instance.id(), builder);
-        return ReconcilePlan.of(builder, "its replication has reversed");
     }
 
     /** Release 0.2.0 accepts no shorter interval than ten seconds, and pauses even an idle guest each time. */

@@ -86,6 +86,7 @@ record AdvanceMigration(String instance, String operation, InstanceMigration.Pha
         Map<String, InstanceMigration.Copies> copies = new TreeMap<>();
         for (PlacedVolume volume : group.volumes()) {
             builder.expect(volume.resource().key().specRow(), volume.resource().revision());
+            keepReplica(volume, node, builder);
             String copy = volume.location().copy();
             String other = ontoReplicas ? volume.replicaCopy() : "%s-m%d%.8s".formatted(volume.id(), number, operation);
             copies.put(volume.id(), new InstanceMigration.Copies(copy, volume.isShared() ? copy : other));
@@ -107,5 +108,18 @@ record AdvanceMigration(String instance, String operation, InstanceMigration.Pha
                     .expect(status, view.get(status).orElseThrow().modRevision());
             migration.write(view, member.id(), builder);
         }
+    }
+
+    /**
+     * After a move to the replica's worker, the settings name the volume's own worker. A move to a third one would then
+     * give up the good replica, for a new one on the worker that is being left.
+     */
+    private static void keepReplica(PlacedVolume volume, String target, TransactionBuilder builder) {
+        volume.replicaNode()
+                .filter(node -> !node.equals(target))
+                .flatMap(node -> volume.spec().replication().map(replication -> replication.to(node)))
+                .map(replication -> volume.spec().withReplication(Optional.of(replication)))
+                .filter(spec -> !spec.equals(volume.spec()))
+                .ifPresent(spec -> builder.update(volume.resource(), spec));
     }
 }

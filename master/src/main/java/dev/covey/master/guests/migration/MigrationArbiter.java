@@ -119,7 +119,7 @@ public final class MigrationArbiter implements MigrationPolicy {
         return handOver(
                 before,
                 migration.target(),
-                "It was migrated.",
+                "It is migrating there.",
                 migration.in(InstanceMigration.Phase.SWITCHED, now, ""));
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.covey.master.guests.instances.InstanceWorkload;
 import dev.covey.master.guests.instances.status.ObservedInstance;
 import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.placement.ObservedVolume;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.ReportedState;
@@ -114,17 +115,22 @@ final class SharingGroupMigrationTest extends SharingGroupFixture {
     }
 
     @Test
-    void aReversalIsRecordedSoThatTheReplicaStaysInTheNextMove() {
+    void aReversedReplicaStaysInAMoveToAThirdWorker() {
         switchTo("c");
-        for (String id : List.of("app", "db")) {
-            report(id, "c", ReportedState.ACTIVE);
-            change(id, spec -> spec.with(spec.options().withProtect(true)));
+        List.of("app", "db").forEach(id -> report(id, "c", ReportedState.ACTIVE));
+        for (String id : VOLUMES) {
+            put(
+                    ObservedVolume.PREFIX + id,
+                    new ObservedVolume("c", id + "-r0", 1, ReportedState.ACTIVE, "", true, Optional.empty()));
         }
+
+        advance("b", InstanceMigration.Phase.COPYING, InstanceMigration.Phase.COMMITTED);
+
         for (String id : VOLUMES) {
             PlacedVolume volume = PlacedVolume.find(resources(), id);
-
+            assertThat(volume.location().node()).isEqualTo("b");
             assertThat(volume.replicaNode()).contains("a");
-            assertThat(volume.spec().replication().orElseThrow().node()).isEqualTo("a");
+            assertThat(volume.replicaCopy()).isEqualTo(id + "-0");
         }
     }
 
