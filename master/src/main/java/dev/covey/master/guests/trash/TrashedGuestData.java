@@ -9,8 +9,10 @@ import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.TrashSpec;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.VolumeSpace;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Says where the data in the trash is, and how large. */
@@ -41,10 +43,18 @@ public final class TrashedGuestData {
                                         .map(VolumeSpec.Trashed::name)
                                         .orElse(volume.name()),
                                 nodeName(resources, volume.location().node()),
-                                volume.report(resources.view())
-                                        .map(TrashedGuestData::usedBytes)
+                                volume.usedBytes(resources.view())
+                                        .or(() -> bytesOfOriginal(entry.spec(), resources))
                                         .orElse(0L)));
         });
+    }
+
+    /** A lost worker cannot measure the copy that a failover has left there, which is about as large as its volume. */
+    private static Optional<Long> bytesOfOriginal(TrashSpec entry, Resources resources) {
+        return resources
+                .get(GuestKinds.VOLUME, entry.subjectId())
+                .flatMap(volume -> PlacedVolume.of(resources, volume).space())
+                .map(VolumeSpace::usedBytes);
     }
 
     static long usedBytes(ObservedVolume copy) {

@@ -6,7 +6,11 @@ import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.instances.AcceptFailover;
 import dev.covey.master.guests.instances.ProtectionView;
 import dev.covey.master.guests.instances.status.ObservedInstance;
+import dev.covey.master.guests.placement.ObservedVolume;
+import dev.covey.master.guests.trash.TrashedGuestData;
+import dev.covey.master.platform.trash.TrashView;
 import dev.covey.model.ReportedState;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceSpec;
@@ -88,6 +92,34 @@ final class SharingGroupFailoverTest extends SharingGroupFixture {
 
         assertThat(workers()).containsExactly("a");
         assertThat(status("app").why()).contains(why);
+    }
+
+    @Test
+    void whatAFailoverLeavesOnALostWorkerShowsItsSizeInTheTrash() {
+        createGroup("");
+        for (String id : VOLUMES) {
+            put(
+                    ObservedVolume.PREFIX + id,
+                    new ObservedVolume(
+                            "a",
+                            id + "-0",
+                            1,
+                            ReportedState.ACTIVE,
+                            "",
+                            true,
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.of(new ObservedVolume.Usage(GIBIBYTE / 2, Optional.empty(), Optional.empty())),
+                            Optional.empty()));
+        }
+
+        loseWorker();
+
+        assertThat(resources().stream(CoreKinds.TRASH).flatMap(entry -> TrashedGuestData.describe(entry, resources())))
+                .extracting(TrashView.TrashedDataView::bytes)
+                .containsExactly(GIBIBYTE / 2, GIBIBYTE / 2);
     }
 
     @Test
