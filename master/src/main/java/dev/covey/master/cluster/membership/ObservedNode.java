@@ -46,7 +46,7 @@ public record ObservedNode(
      * The resources and features that a node offers to instances.
      *
      * @param cpuMillis thousandths of a CPU
-     * @param containers whether it has a container engine
+     * @param containers whether it has a container engine that answers
      * @param watchdog whether it has a singleton watchdog
      * @param balancer whether it can run load balancers
      * @param tunnelKey WireGuard public key, base64; empty if tunnels are unavailable

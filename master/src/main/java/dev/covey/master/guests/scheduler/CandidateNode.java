@@ -50,7 +50,7 @@ public final class CandidateNode {
      *
      * @param watchdog whether it has a singleton watchdog
      * @param tunnels whether it supports private network tunnels
-     * @param containers whether it has a container engine
+     * @param containers whether it has a container engine that answers
      * @param machines absent if it cannot run virtual machines
      */
     public record NodeCapacity(

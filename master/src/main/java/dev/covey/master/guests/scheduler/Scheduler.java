@@ -175,7 +175,8 @@ public final class Scheduler {
         Optional<MachineSettings> hardware = requirements.host().hardware();
         return switch (reason) {
             case VOLUMES -> "without its volumes, their pool or a replica";
-            case CONTAINER_ENGINE -> "without a working Podman or Docker (run 'covey node prepare NODE')";
+            case CONTAINER_ENGINE ->
+                "without a working Podman or Docker (install one with 'covey node prepare NODE', or run 'covey doctor' there)";
             case HYPERVISOR -> "without QEMU (run 'covey node prepare NODE --for machines')";
             case CPU_MODEL ->
                 "with a processor below "

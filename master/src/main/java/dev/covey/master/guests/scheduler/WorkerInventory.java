@@ -209,7 +209,8 @@ public final class WorkerInventory {
                         .filter(c -> c.containers() || c.machines().isPresent())
                         .isPresent()
                 ? Optional.empty()
-                : Optional.of("without a working Podman, Docker or QEMU (run 'covey node prepare NODE')");
+                : Optional.of(
+                        "without a working Podman, Docker or QEMU (install one with 'covey node prepare NODE', or run 'covey doctor' there)");
     }
 
     /** Refuses a change that the instance's worker cannot honour. */
