@@ -29,11 +29,14 @@ final class FaultSteps {
             ChaosStep.of("partition", StepKind.PARTITION, FaultSteps::partition, ANY),
             ChaosStep.of("full-disk", StepKind.FULL_DISK, FaultSteps::fillDisk, ANY),
             ChaosStep.of("flush-firewall", StepKind.RULES_FLUSHED, FaultSteps::flushFirewall, "w1", "w2", "singleton"),
-            ChaosStep.of("broken-engine", StepKind.EVACUATION, FaultSteps::moveToBrokenEngine, "singleton"),
+            ChaosStep.of("broken-engine", StepKind.EVACUATION, FaultSteps::moveToBrokenEngine, "singleton")
+                    .after(FaultSteps::wrapRuntime),
             ChaosStep.of("systemd-reload", StepKind.CHANGE, FaultSteps::reloadSystemd));
 
     /** Longer than a session, a lease or an election timeout. */
     private static final Duration PAUSE = Duration.ofSeconds(15);
+
+    private static final String BROKEN_RUNTIME = "/run/broken-runtime";
 
     private FaultSteps() {}
 
@@ -158,16 +161,26 @@ final class FaultSteps {
     private static void moveToBrokenEngine(StepContext step) {
         ChaosCluster cluster = step.cluster;
         LabHost broken = cluster.resolve("replica");
-        broken.run("""
-   runc=$(command -v runc); mv $runc $runc.good
-   printf '#!/bin/sh\\ncase " $* " in *" create "*) exit 1 ;; esac\\nexec $0.good "$@"\\n' | install /dev/stdin $runc
-   """);
+        broken.run("touch " + BROKEN_RUNTIME);
         step.attempt(() -> assertThat(cluster.machines.tried(
                         cluster.master(),
                         "instance migrate %s %s".formatted(SingletonWorkload.INSTANCE, broken.name())))
                 .contains("could not start it"));
-        broken.run("runc=$(command -v runc); mv $runc.good $runc; sync -f /");
+        broken.run("rm -f " + BROKEN_RUNTIME);
         step.attempt(() -> assertThat(cluster.resolve("singleton")).isEqualTo(step.target()));
+    }
+
+    /** Lets runc fail while a file exists. A power cut during the step ends the fault too, because it empties /run. */
+    private static void wrapRuntime(StepContext step) {
+        step.cluster.workers.forEach(worker -> worker.run("""
+                runc=$(command -v runc); [ -e $runc.good ] || cp $runc $runc.good
+                install /dev/stdin $runc.new <<END
+                #!/bin/sh
+                case " \\$* " in *" create "*) [ ! -e %s ] || exit 1 ;; esac
+                exec $runc.good "\\$@"
+                END
+                mv $runc.new $runc; sync -f /
+                """.formatted(BROKEN_RUNTIME)));
     }
 
     /** Many package upgrades do this. It must change nothing. */
