@@ -66,7 +66,8 @@ final class SpreadRebalancer {
         WorkerInventory workers = new WorkerInventory(resources, _ -> false);
         Map<String, Instant> avoided = avoided(before, workers);
         Optional<Move> move = before.move()
-                .filter(m -> isEnabled() && !isReplacing() && source(m).isPresent());
+                .filter(m -> isEnabled() && !isReplacing() && source(m).isPresent())
+                .filter(m -> workers.isOpen(m.target())); // a worker that is away is not to blame
         if (move.isPresent() && hasFailed(move.get(), workers)) {
             avoided.put(move.get().target(), now.plus(AVOID_FOR));
             move = Optional.empty();

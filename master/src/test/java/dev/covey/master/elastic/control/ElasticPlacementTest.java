@@ -124,6 +124,22 @@ final class ElasticPlacementTest {
     }
 
     @Test
+    void aMoveThatARebootOfItsTargetInterruptsIsRepeatedSoon() {
+        ElasticFixture web = crowded(2, ROLLING);
+        web.unstartable.add("w2");
+        for (int i = 0; i < 90 && web.state().spread().move().isEmpty(); i++) {
+            web.pass(1);
+        }
+        assertThat(web.state().spread().move()).isPresent();
+
+        web.lose("w2");
+        web.unstartable.clear();
+        web.pass(60, serving(web, 2, 4)).restore("w2");
+
+        assertSpread(web.pass(90, serving(web, 2, 3)), List.of("", ""), 0);
+    }
+
+    @Test
     void spreadingDoesNotInsistOnAFaultyWorker() {
         ElasticFixture web = new ElasticFixture(3);
         web.firewalled.add("w2");
