@@ -68,6 +68,6 @@ final class DeletedTables implements HostResource {
 
     @Override
     public String remedy() {
-        return "Delete it with 'nft delete table'.";
+        return NftablesTable.REMEDY;
     }
 }

@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 /** One of Covey's own tables of nftables, which is restored whenever another program changes it. Thread-safe. */
 public final class NftablesTable {
     /** A set or a map in nft's listing. */
+    static final String REMEDY = "Make 'nft list tables' work again, for example with 'covey node prepare'.";
+
     private static final Pattern SET = Pattern.compile("(?ms)^\\t(set|map) .*?^\\t}");
 
     private static final Pattern CHANGING_SET = Pattern.compile("\\b(timeout|dynamic)\\b");
@@ -163,7 +165,7 @@ public final class NftablesTable {
 
         @Override
         public String remedy() {
-            return "Make 'nft list tables' work again, for example with 'covey node prepare'.";
+            return REMEDY;
         }
     }
 }
