@@ -28,6 +28,7 @@ final class FileWritesTest {
             "scratch files, which nothing reads after a restart",
             """
                     ArchiveProgram ArchiveTasks ArchiveWorkspace ImageExporter RegistryPulls
+                    InstanceArchives BackupLayers ResticRepository
                     ArrivingContainer ContainerFiles ContainerSnapshot RootSender
                     ContainerRoots CloudInitSeed RootDiskExporter VolumeMounts
                     ConfigFileTools ConfigWriter FetchedBackup ReleaseKeyring StoreDirectory

@@ -52,7 +52,7 @@ final class TypedJsonTest {
             ManifestApplier ManifestReference NodeRunner OfflineReaddressCommand OutputPrinter OverviewCommands PlanText
             RecoverCommand SupportBundle SupportBundleCommand UserCommands WelcomeBanner LocalWorkloadCommands
             """,
-            "an answer with one more field for -o json", "FirewallCommands NodeCommands StatusReport",
+            "an answer with one more field for -o json", "BackupListCommand FirewallCommands NodeCommands StatusReport",
             "Xray's configuration", "DemoVpnApp");
 
     @Test

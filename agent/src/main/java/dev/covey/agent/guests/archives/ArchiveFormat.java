@@ -20,9 +20,19 @@ import org.jspecify.annotations.Nullable;
  * Defines the archive of an instance, which is a tar file. The manifest comes first, followed by a raw disk for each
  * volume. If a virtual machine boots from a volume, its UEFI variables follow that volume's disk. The archive of a
  * container ends with its image's configuration and its own files.
+ *
+ * <p>A backup may have read its disks while they were being written. Its manifest then has another name, and the disks
+ * are followed by a {@code ChangeFile} for each, or else by all disks again. Either brings them to one moment.
+ *
+ * <p>A worker that knows the changes since an earlier backup sends an archive of changes instead. It begins with that
+ * backup's version, and has a {@code ChangeFile} in the place of each disk. {@link BackupLayers} stores it.
  */
 final class ArchiveFormat {
+    static final String PARENT = "parent";
     static final String MANIFEST = "manifest.json";
+    /** The name of the manifest if later entries change the disks, so that no older release takes them as they are. */
+    static final String MANIFEST_BEFORE_CHANGES = "backup.json";
+
     static final String CONFIGURATION = "container.json";
     static final String ROOT = "root.tar";
     static final int BLOCK_BYTES = 64 << 10;
@@ -62,12 +72,9 @@ final class ArchiveFormat {
         return "disk-%d.uefi".formatted(index);
     }
 
-    /** Reads the first entry. */
-    static byte[] manifest(TarArchiveInputStream tar) throws IOException {
-        if (!next(tar).equals(MANIFEST)) {
-            throw new IOException("The file is not an archive of an instance.");
-        }
-        return tar.readNBytes(MAX_JSON_BYTES);
+    /** Returns the name of a disk's changes. Those with a higher layer are applied later. */
+    static String changes(int index, int layer) {
+        return "disk-%d.%06d.changes".formatted(index, layer);
     }
 
     /** Moves to the next entry and returns its name; empty at the end. */

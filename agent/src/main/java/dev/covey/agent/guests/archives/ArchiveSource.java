@@ -29,7 +29,8 @@ final class ArchiveSource extends ChunkedInput {
     private static final int RECORD_BYTES = 512;
     private static final long BLOCK_BYTES = DiskFiles.BLOCK_BYTES;
 
-    private final Iterator<Map.Entry<String, Path>> entries;
+    private Iterator<Map.Entry<String, Path>> entries;
+    private LaterEntries later;
     private final boolean sparse;
     private final Deque<ByteBuffer> headers = new ArrayDeque<>();
     private @Nullable DiskReader reader;
@@ -38,14 +39,23 @@ final class ArchiveSource extends ChunkedInput {
     private long entry;
     private int nextBlock;
 
+    /** Makes the entries that follow those which were known at the beginning. */
+    @FunctionalInterface
+    interface LaterEntries {
+        LaterEntries NONE = Map::of;
+
+        Map<String, Path> make() throws IOException;
+    }
+
     /**
      * Reads nothing yet.
      *
      * @param entries by their names in the archive, in order
      * @param sparse whether disks are in GNU tar's sparse format 1.0, instead of having zeros for their holes
      */
-    ArchiveSource(Map<String, Path> entries, boolean sparse) {
+    ArchiveSource(Map<String, Path> entries, boolean sparse, LaterEntries later) {
         this.entries = entries.entrySet().iterator();
+        this.later = later;
         this.sparse = sparse;
     }
 
@@ -61,6 +71,10 @@ final class ArchiveSource extends ChunkedInput {
             nextBlock = block + 1;
             return Optional.of(
                     ByteBuffer.wrap(reader.read(block), 0, padded(Math.min(BLOCK_BYTES, size - block * BLOCK_BYTES))));
+        }
+        if (headers.isEmpty() && !entries.hasNext()) {
+            entries = later.make().entrySet().iterator();
+            later = LaterEntries.NONE;
         }
         if (headers.isEmpty() && entries.hasNext()) {
             Map.Entry<String, Path> next = entries.next();

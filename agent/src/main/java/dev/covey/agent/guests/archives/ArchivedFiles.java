@@ -1,18 +1,22 @@
 package dev.covey.agent.guests.archives;
 
+import dev.covey.agent.guests.archives.ArchiveReader.Content;
+import dev.covey.agent.guests.archives.ArchiveReader.Entry;
 import dev.covey.agent.guests.volumes.ConfinedDisk;
+import dev.covey.agent.guests.volumes.DiskFiles;
 import dev.covey.model.json.Json;
 import dev.covey.wire.v1.ArchiveRequest;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import tools.jackson.databind.JsonNode;
@@ -26,28 +30,30 @@ record ArchivedFiles(ArchiveRequest.FileSink wanted, ArchiveWorkspace work) {
     private static final int MAX_DEVICES = 64;
 
     /** Finds the file in an archive and writes it. */
-    void copy(InputStream archive, OutputStream to) throws IOException {
-        TarArchiveInputStream tar = ArchiveFormat.open(archive);
-        List<JsonNode> disks = Json.readTree(ArchiveFormat.manifest(tar))
-                .path("disks")
-                .valueStream()
-                .toList();
+    void copy(ArchiveReader archive, OutputStream to) throws IOException {
+        List<JsonNode> disks =
+                Json.readTree(archive.manifest()).path("disks").valueStream().toList();
         Optional<JsonNode> disk = choose(disks);
-        String entry =
-                disk.map(found -> ArchiveFormat.disk(disks.indexOf(found))).orElse(ArchiveFormat.ROOT);
-        for (String name = ArchiveFormat.next(tar); !name.equals(entry); name = ArchiveFormat.next(tar)) {
-            if (name.isEmpty()) {
-                throw missing();
-            }
+        int index = disk.map(disks::indexOf).orElse(-1);
+        Predicate<Entry> ofDisk = entry -> entry.hasBlocks() && entry.disk() == index;
+        var first = new Entry(disk.isPresent() ? Content.DISK : Content.ROOT, index);
+        if (archive.next(first::equals).isEmpty()) {
+            throw missing();
         }
         if (disk.isEmpty()) {
-            copyFromRoot(new TarArchiveInputStream(tar), to);
+            copyFromRoot(new TarArchiveInputStream(archive.content()), to);
             return;
         }
-        int mount = wanted.getVolume().isEmpty() ? mountOf(disk.get()).length() : 1;
         ConfinedDisk copy = ConfinedDisk.in(work.directory());
-        Files.setPosixFilePermissions(
-                ArchiveFormat.extract(tar, copy.file()), PosixFilePermissions.fromString("r--r--r--"));
+        Path file = ArchiveFormat.extract(archive.content(), copy.file());
+        if (archive.hasChanges()) {
+            DiskFiles.extend(file, disk.get().path("bytes").asLong(0));
+            for (Optional<Entry> next = archive.next(ofDisk); next.isPresent(); next = archive.next(ofDisk)) {
+                archive.update(next.get(), file);
+            }
+        }
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--r--r--"));
+        int mount = wanted.getVolume().isEmpty() ? mountOf(disk.get()).length() : 1;
         copyFromDisk(copy, wanted.getPath().substring(mount - 1), to);
     }
 

@@ -22,25 +22,24 @@ final class DifferenceDecoder extends ChunkedInput {
     private long baseOffset;
     private boolean ended;
 
-    /** The earlier backup is gone, or does not have the data that the sender expects. */
-    static final class UnreadableBaseException extends IOException {
-        private static final long serialVersionUID = 1;
-
-        UnreadableBaseException(IOException cause) {
-            super(cause);
-        }
-    }
-
-    /** Opens the backups of one instance. */
+    /** Opens the last archive of one instance that has all its data. */
     @FunctionalInterface
-    interface Backups {
-        InputStream open(String id) throws IOException;
+    interface Base {
+        InputStream open() throws IOException;
     }
 
-    DifferenceDecoder(InputStream difference, Backups backups) throws IOException {
+    /** Ignores which backup the sender names, because the data of that one may have passed on to a later one. */
+    DifferenceDecoder(InputStream difference, Base earlier) throws IOException {
         in = new DataInputStream(difference);
-        String id = in.readUTF();
-        base = new DataInputStream(id.matches("[0-9a-f]{12}") ? backups.open(id) : InputStream.nullInputStream());
+        base = new DataInputStream(in.readUTF().isEmpty() ? InputStream.nullInputStream() : open(earlier));
+    }
+
+    private static InputStream open(Base earlier) throws UnreadableBaseException {
+        try {
+            return earlier.open();
+        } catch (IOException e) {
+            throw new UnreadableBaseException(e);
+        }
     }
 
     @Override

@@ -2,13 +2,12 @@ package dev.covey.agent.guests.archives;
 
 import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.process.ExternalProgram;
-import dev.covey.wire.v1.RepositoryAccess;
+import dev.covey.wire.BackupOwners;
 import dev.covey.wire.v1.RepositoryRequest;
 import dev.covey.wire.v1.StoredBackup;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,21 +15,21 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Keeps archives in a restic repository. A backup is one snapshot with one file; the snapshot's host is the instance's
- * id, and the snapshot's tags describe the backup.
- *
- * @param cache restic's copy of the repository's indexes
+ * Keeps archives in a restic repository. A backup is one snapshot, with one archive or with {@link BackupLayers}. The
+ * snapshot's host is the backup's owner, and the snapshot's tags describe the backup.
  */
-record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cache) {
+record ResticRepository(ResticProgram restic) {
+    /** The name of an archive that no changes can follow. No program mistakes a base for the newest data, then. */
     private static final String FILE = "instance.tar";
+
+    private static final Set<String> ARCHIVES = Set.of(FILE, BackupLayers.BASE);
     private static final int MAX_LISTED = 10_000;
 
     /** restic also saves an input that ends early, so a backup counts only once it has this tag. */
@@ -39,15 +38,23 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
     /** What a new file system has, and what an interrupted {@code restic init} leaves. */
     private static final Set<String> HARMLESS = Set.of("lost+found", "data", "index", "keys", "locks", "snapshots");
 
+    /** A backup, with restic's id for it. */
+    private record Snapshot(String id, StoredBackup backup, boolean complete) {
+        String owner() {
+            return backup.getInstance();
+        }
+    }
+
     /** Checks the passphrase, or creates the repository where there is none. */
     void open() throws IOException {
-        if (access.getLocation().startsWith("/")) {
-            Path directory = Path.of(access.getLocation());
+        String location = restic.access().getLocation();
+        if (location.startsWith("/")) {
+            Path directory = Path.of(location);
             if (Files.exists(directory.resolve("config"))) {
-                run("cat", "config", "--no-lock");
+                restic.run("cat", "config", "--no-lock");
             } else if (Stream.of(Objects.requireNonNullElse(directory.toFile().list(), new String[0]))
                     .allMatch(HARMLESS::contains)) {
-                run("init");
+                restic.run("init");
             } else {
                 throw new IOException("%s contains other files and is not a repository. Choose an empty directory."
                         .formatted(directory));
@@ -55,101 +62,164 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
             return;
         }
         try {
-            run("cat", "config", "--no-lock");
+            restic.run("cat", "config", "--no-lock");
         } catch (IOException e) {
             if (!TaskException.reason(e).contains("does not exist")) {
                 throw e;
             }
-            run("init");
+            restic.run("init");
         }
-    }
-
-    void unlock() throws IOException {
-        run("unlock");
     }
 
     /** Saves an archive, and returns how many of its bytes were new to the repository. */
     long save(StoredBackup backup, InputStream archive) throws IOException {
-        String tags = "covey,id=%s,name=%s,machine=%s,bytes=%d"
-                .formatted(backup.getId(), backup.getName(), backup.getMachine(), backup.getDiskBytes());
-        byte[] summary;
-        try (ArchiveProgram restic = start(
-                "backup",
-                "--json",
-                "--quiet",
-                "--stdin",
-                "--stdin-filename",
-                FILE,
-                "--host",
-                backup.getInstance(),
-                "--tag",
-                tags)) {
-            byte[] buffer = new byte[ArchiveFormat.BLOCK_BYTES];
-            for (int count = archive.read(buffer); count >= 0; count = archive.read(buffer)) {
-                feed(restic, buffer, count);
-            }
-            restic.input().close();
-            summary = restic.result();
-        }
-        run("tag", "--no-lock", "--tag", "id=" + backup.getId(), "--add", COMPLETE);
-        if (snapshots("covey,%s,id=%s".formatted(COMPLETE, backup.getId()))
-                .findAny()
-                .isEmpty()) {
-            throw new IOException("restic has reported success, but the repository does not have the backup.");
-        }
-        return new String(summary, StandardCharsets.UTF_8)
-                .lines()
-                .filter(line -> line.contains("\"data_added\""))
-                .mapToLong(line -> Json.readTree(Json.utf8(line.substring(line.indexOf('{'))))
-                        .path("data_added")
-                        .asLong(0))
-                .sum();
+        String file = backup.getVersion().isEmpty() ? FILE : BackupLayers.BASE;
+        return complete(summary(restic.feed(archive, saving(backup, "--stdin", "--stdin-filename", file))));
     }
 
-    private static void feed(ArchiveProgram restic, byte[] buffer, int count) throws IOException {
+    /**
+     * The same for an archive of changes.
+     *
+     * @throws UnreadableBaseException if the repository lacks data of the backup that they apply to
+     */
+    long save(StoredBackup backup, BackupLayers changes) throws IOException {
+        List<JsonNode> parent = describe(backup.getInstance(), changes.parent());
+        Path directory = Files.createTempDirectory(restic.work().directory(), "layers");
+        int placeholders = changes.writeTo(
+                directory,
+                parent.stream()
+                        .skip(1)
+                        .map(file -> new BackupLayers.StoredFile(
+                                file.path("name").asString(""),
+                                file.path("size").asLong(0),
+                                Instant.parse(file.path("mtime").asString(""))))
+                        .toList());
+        String id = parent.getFirst().path("id").asString("");
+        JsonNode summary;
         try {
-            restic.input().write(buffer, 0, count);
+            summary = summary(
+                    restic.runIn(directory, saving(backup, "--parent", id, "--ignore-inode", "--ignore-ctime", ".")));
         } catch (IOException e) {
-            restic.awaitSuccess(); // its own message says more than a broken pipe
-            throw new IOException("restic has ended before it had read the archive.", e);
+            // That is how restic reports a placeholder whose data the repository has lost.
+            throw TaskException.reason(e).contains("source file could not be read")
+                    ? new UnreadableBaseException(e)
+                    : e;
+        }
+        if (summary.path("files_unmodified").asInt(0) != placeholders) {
+            throw new UnreadableBaseException("restic has read a placeholder.");
+        }
+        return complete(summary);
+    }
+
+    /** Returns a snapshot, and after it its files. */
+    private List<JsonNode> describe(String owner, String version) throws UnreadableBaseException {
+        List<JsonNode> lines;
+        try {
+            lines = lines(restic.run(
+                    latest("ls", "--json", "--host=" + owner, "--tag=%s,version=%s".formatted(COMPLETE, version))));
+        } catch (IOException e) {
+            throw new UnreadableBaseException(e);
+        }
+        if (lines.isEmpty()) {
+            throw new UnreadableBaseException("The earlier backup is gone.");
+        }
+        return lines;
+    }
+
+    private static List<String> saving(StoredBackup backup, String... source) {
+        String tags = "covey,id=%s,name=%s,machine=%s,bytes=%d"
+                        .formatted(backup.getId(), backup.getName(), backup.getMachine(), backup.getDiskBytes())
+                + (backup.getVersion().isEmpty() ? "" : ",version=" + backup.getVersion())
+                + (backup.getNeeds().isEmpty() ? "" : ",needs=" + backup.getNeeds());
+        return Stream.concat(
+                        Stream.of("backup", "--json", "--quiet", "--host", backup.getInstance(), "--tag", tags),
+                        Stream.of(source))
+                .toList();
+    }
+
+    private static JsonNode summary(byte[] output) throws IOException {
+        return lines(output).stream()
+                .filter(line -> line.has("snapshot_id"))
+                .findFirst()
+                .orElseThrow(ResticRepository::notSaved);
+    }
+
+    private static List<JsonNode> lines(byte[] output) {
+        return new String(output, StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.contains("{"))
+                .map(line -> Json.readTree(Json.utf8(line.substring(line.indexOf('{')))))
+                .toList();
+    }
+
+    /** Tags only this snapshot, because an earlier attempt may have left a broken one with the same id. */
+    private long complete(JsonNode summary) throws IOException {
+        String id = summary.path("snapshot_id").asString("");
+        restic.run("tag", "--no-lock", "--add", COMPLETE, id);
+        if (Json.readTree(restic.run("snapshots", "--no-lock", "--json", "--tag", "covey," + COMPLETE))
+                .valueStream()
+                .noneMatch(snapshot -> snapshot.path("original").asString("").startsWith(id))) {
+            throw notSaved();
+        }
+        return summary.path("data_added").asLong(0);
+    }
+
+    private static IOException notSaved() {
+        return new IOException("restic has reported success, but the repository does not have the backup.");
+    }
+
+    /** Opens a backup for an {@link ArchiveReader}, or whatever else was saved as one archive. */
+    InputStream read(String id) throws IOException {
+        InputStream files =
+                new BufferedInputStream(dump("--tag=%s,id=%s".formatted(COMPLETE, id)), ArchiveFormat.BLOCK_BYTES);
+        try {
+            files.mark(ArchiveFormat.BLOCK_BYTES);
+            TarArchiveInputStream tar = new TarArchiveInputStream(files);
+            if (ARCHIVES.contains(ArchiveFormat.next(tar))) {
+                return tar;
+            }
+            files.reset();
+            return files;
+        } catch (IOException e) {
+            files.close();
+            throw e;
         }
     }
 
-    /** Opens the archive of a backup. */
-    InputStream read(String id) throws IOException {
-        return start("dump", "--no-lock", "--quiet", "--tag", COMPLETE + ",id=" + id, "latest", "/" + FILE)
-                .output();
+    /** Opens the last archive of an owner that has all data. */
+    InputStream readBase(String owner) throws IOException {
+        TarArchiveInputStream tar = new TarArchiveInputStream(dump("--host=" + owner, "--tag=" + COMPLETE));
+        try {
+            for (String name = ArchiveFormat.next(tar); !name.isEmpty(); name = ArchiveFormat.next(tar)) {
+                if (ARCHIVES.contains(name)) {
+                    return tar;
+                }
+            }
+            throw new IOException("The backup has no archive.");
+        } catch (IOException e) {
+            tar.close();
+            throw e;
+        }
     }
 
-    /** The same, but reading fails unless it is a backup of the instance with this id. */
-    InputStream read(String id, String instance) throws IOException {
-        return start(
-                        "dump",
-                        "--no-lock",
-                        "--quiet",
-                        "--host",
-                        instance,
-                        "--tag",
-                        COMPLETE + ",id=" + id,
-                        "latest",
-                        "/" + FILE)
-                .output();
+    /** Opens all files of the newest snapshot that matches, as a tar file in the order of their names. */
+    private InputStream dump(String... filters) throws IOException {
+        List<String> words = new ArrayList<>(latest("dump", filters));
+        words.addAll(List.of("/", "--quiet"));
+        return restic.open(words);
+    }
+
+    private static List<String> latest(String command, String... options) {
+        return Stream.of(Stream.of(command, "--no-lock"), Stream.of(options), Stream.of("latest"))
+                .flatMap(words -> words)
+                .toList();
     }
 
     /** Returns the newest complete backups. */
     List<StoredBackup> list() throws IOException {
-        return snapshots("covey")
-                .filter(ResticRepository::isComplete)
-                .map(snapshot -> StoredBackup.newBuilder()
-                        .setId(tag(snapshot, "id="))
-                        .setInstance(snapshot.path("hostname").asString(""))
-                        .setName(tag(snapshot, "name="))
-                        .setMachine(tag(snapshot, "machine=").equals("true"))
-                        .setDiskBytes(tag(snapshot, "bytes=")
-                                .transform(text -> text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0))
-                        .setSavedMillis(Instant.parse(snapshot.path("time").asString(""))
-                                .toEpochMilli())
-                        .build())
+        return snapshots().stream()
+                .filter(Snapshot::complete)
+                .map(Snapshot::backup)
                 .sorted(Comparator.comparingLong(StoredBackup::getSavedMillis).reversed())
                 .limit(MAX_LISTED)
                 .toList();
@@ -157,9 +227,8 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
 
     /** Reads and checks all data. */
     void verify() throws IOException {
-        unlock();
         try {
-            run("check", "--read-data", "--quiet");
+            restic.run("check", "--read-data", "--quiet");
         } catch (IOException e) {
             throw new IOException(
                     "The repository did not pass the check. If data is damaged, add a new"
@@ -170,19 +239,20 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
     }
 
     void delete(String id) throws IOException {
-        unlock();
-        forget(snapshot -> tag(snapshot, "id=").equals(id));
+        List<Snapshot> unwanted = snapshots().stream()
+                .filter(snapshot -> snapshot.backup().getId().equals(id))
+                .toList();
+        if (!unwanted.isEmpty()) {
+            forget(unwanted);
+            tidy(unwanted.stream().map(Snapshot::owner).toList(), true);
+        }
     }
 
-    /** Deletes the backups of some instances that no rule keeps, and their interrupted ones. */
+    /** Deletes the backups of some owners that no rule keeps. */
     void retain(RepositoryRequest.Retention rules) throws IOException {
-        unlock(); // a backup that was given up has left its lock
-        forget(snapshot -> !isComplete(snapshot)
-                && rules.getInstancesList().contains(snapshot.path("hostname").asString("")));
         List<String> words = new ArrayList<>(List.of(
                 "forget",
-                "--quiet",
-                "--prune",
+                "--json",
                 "--group-by=host",
                 "--tag=covey," + COMPLETE,
                 "--keep-last=" + rules.getLast(),
@@ -190,65 +260,79 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
                 "--keep-daily=" + rules.getDaily(),
                 "--keep-weekly=" + rules.getWeekly(),
                 "--keep-monthly=" + rules.getMonthly()));
-        rules.getInstancesList().forEach(instance -> words.add("--host=" + instance));
-        run(words.toArray(String[]::new));
+        rules.getInstancesList().forEach(owner -> words.add("--host=" + owner));
+        boolean forgotten = Json.readTree(restic.run(words))
+                .valueStream()
+                .anyMatch(group -> !group.path("remove").isEmpty());
+        tidy(rules.getInstancesList(), forgotten);
     }
 
-    private void forget(Predicate<JsonNode> unwanted) throws IOException {
-        List<String> ids = snapshots("covey")
-                .filter(unwanted)
-                .map(snapshot -> snapshot.path("id").asString(""))
+    /**
+     * Deletes the interrupted backups of some owners and the parts that none of their backups needs, and frees the
+     * space. Parts go after their backups, so that no listed backup ever lacks one.
+     */
+    private void tidy(List<String> owners, boolean forgotten) throws IOException {
+        List<String> ofParts = owners.stream()
+                .flatMap(owner -> BackupOwners.ofParts(owner).stream())
                 .toList();
-        if (!ids.isEmpty()) {
-            run(Stream.concat(Stream.of("forget", "--quiet", "--prune"), ids.stream())
-                    .toArray(String[]::new));
+        List<Snapshot> all = snapshots();
+        List<Snapshot> kept = all.stream()
+                .filter(snapshot -> snapshot.complete() && owners.contains(snapshot.owner()))
+                .toList();
+        List<Snapshot> unwanted = all.stream()
+                .filter(snapshot -> ofParts.contains(snapshot.owner())
+                        ? !snapshot.complete()
+                                || kept.stream().noneMatch(each -> BackupOwners.needs(each.backup(), snapshot.backup()))
+                        : !snapshot.complete() && owners.contains(snapshot.owner()))
+                .toList();
+        if (!unwanted.isEmpty()) {
+            forget(unwanted, "--prune");
+        } else if (forgotten) {
+            restic.run("prune", "--quiet");
         }
     }
 
-    private Stream<JsonNode> snapshots(String tags) throws IOException {
-        try (ArchiveProgram restic = start("snapshots", "--no-lock", "--json", "--tag", tags)) {
-            return Json.readTree(restic.result()).valueStream();
-        }
+    private void forget(List<Snapshot> snapshots, String... options) throws IOException {
+        restic.run(Stream.of(
+                        Stream.of("forget", "--quiet"),
+                        Stream.of(options),
+                        snapshots.stream().map(Snapshot::id))
+                .flatMap(words -> words)
+                .toList());
     }
 
-    private static boolean isComplete(JsonNode snapshot) {
-        return snapshot.path("tags")
+    private List<Snapshot> snapshots() throws IOException {
+        return Json.readTree(restic.run("snapshots", "--no-lock", "--json", "--tag", "covey"))
                 .valueStream()
-                .anyMatch(tag -> tag.asString("").equals(COMPLETE));
+                .map(ResticRepository::snapshot)
+                .toList();
     }
 
-    private static String tag(JsonNode snapshot, String prefix) {
-        return snapshot.path("tags")
-                .valueStream()
-                .map(tag -> tag.asString(""))
+    private static Snapshot snapshot(JsonNode snapshot) {
+        List<String> tags =
+                snapshot.path("tags").valueStream().map(tag -> tag.asString("")).toList();
+        return new Snapshot(
+                snapshot.path("id").asString(""),
+                StoredBackup.newBuilder()
+                        .setId(tag(tags, "id="))
+                        .setInstance(snapshot.path("hostname").asString(""))
+                        .setName(tag(tags, "name="))
+                        .setMachine(tag(tags, "machine=").equals("true"))
+                        .setDiskBytes(tag(tags, "bytes=")
+                                .transform(text -> text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0))
+                        .setSavedMillis(Instant.parse(snapshot.path("time").asString(""))
+                                .toEpochMilli())
+                        .setVersion(tag(tags, "version="))
+                        .setNeeds(tag(tags, "needs="))
+                        .build(),
+                tags.contains(COMPLETE));
+    }
+
+    private static String tag(List<String> tags, String prefix) {
+        return tags.stream()
                 .filter(tag -> tag.startsWith(prefix))
                 .map(tag -> tag.substring(prefix.length()))
                 .findFirst()
                 .orElse("");
-    }
-
-    private void run(String... arguments) throws IOException {
-        try (ArchiveProgram restic = start(arguments)) {
-            restic.output().transferTo(OutputStream.nullOutputStream());
-        }
-    }
-
-    private ArchiveProgram start(String... arguments) throws IOException {
-        ExternalProgram restic = work.command(
-                "restic",
-                Stream.concat(Stream.of("restic"), Stream.of(arguments)).toList());
-        restic.variables(Map.of(
-                "RESTIC_REPOSITORY", access.getLocation(),
-                "RESTIC_PASSWORD", access.getPassphrase(),
-                "RESTIC_CACHE_DIR", cache.toString(),
-                "AWS_DEFAULT_REGION", access.getRegion(),
-                "AWS_ACCESS_KEY_ID", access.getAccessKey(),
-                "AWS_SECRET_ACCESS_KEY", access.getSecretKey()));
-        return work.start(restic);
-    }
-
-    @Override
-    public String toString() {
-        return access.getLocation();
     }
 }

@@ -76,14 +76,27 @@ public final class ChangeTracker {
         /** Returns the changes since the last call. Their data must be read afterwards. */
         public BlockSet take() throws IOException {
             synchronized (ChangeTracker.this) {
-                collect();
-                if (!cursors.contains(this)) {
-                    throw new UnknownChangesException();
-                }
-                BlockSet taken = changed;
+                BlockSet taken = current();
                 changed = new BlockSet();
                 return taken;
             }
+        }
+
+        /** Returns what {@link #take} would, and keeps it. */
+        public BlockSet peek() throws IOException {
+            synchronized (ChangeTracker.this) {
+                BlockSet copy = new BlockSet();
+                copy.addAll(current());
+                return copy;
+            }
+        }
+
+        private BlockSet current() throws IOException {
+            collect();
+            if (!cursors.contains(this)) {
+                throw new UnknownChangesException();
+            }
+            return changed;
         }
 
         @Override

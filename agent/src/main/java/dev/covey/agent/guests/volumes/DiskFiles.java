@@ -45,7 +45,7 @@ public final class DiskFiles {
     }
 
     /** Returns how many bytes a copy of a sparse file takes. */
-    static long dataBytes(Path disk) throws IOException {
+    public static long dataBytes(Path disk) throws IOException {
         try (DiskReader reader = new DiskReader(disk)) {
             return (long) reader.dataBlocks().cardinality() * BLOCK_BYTES;
         }
@@ -105,6 +105,13 @@ public final class DiskFiles {
                 }
             }
             target.sync();
+        }
+    }
+
+    /** Makes a disk read as zeros. */
+    public static void erase(Path disk) throws IOException {
+        try (DiskWriter writer = new DiskWriter(disk)) {
+            writer.zero(0, size(disk));
         }
     }
 

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /**
- * Encodes ranges of a disk, for a connection or a journal. Each range is its length and its offset as 64-bit numbers,
- * followed by its data and the data's CRC-32C. A negative length stands for so many zeros, without data. A length of 0
- * ends the stream.
+ * Encodes ranges of a disk, for a connection, a journal or a backup. Each range is its length and its offset as 64-bit
+ * numbers, followed by its data and the data's CRC-32C. A negative length stands for so many zeros, without data. A
+ * length of 0 ends the stream.
  */
 record RangeStream(DataOutputStream out) implements DiskSink {
     @Override

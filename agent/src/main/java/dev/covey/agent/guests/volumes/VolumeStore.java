@@ -482,15 +482,19 @@ public final class VolumeStore {
     public TemporarySnapshot temporarySnapshot(List<VolumeItem> volumes, SnapshotMoment moment) throws IOException {
         String id = TEMPORARY + HexFormat.of().formatHex(ids.secret(4));
         try (Locks _ = lock(volumes)) {
-            for (VolumeItem volume : volumes) {
-                // Its file system would not fit into a copy with the size that the caller knows.
-                if (volume.getGrows() && DiskFiles.size(path(volume)) > volume.getSize()) {
-                    throw new IOException("Volume '%s' has grown meanwhile. Try again.".formatted(volume.getName()));
-                }
-            }
+            requireSameSizes(volumes);
             snapshot(volumes, id, moment);
         }
         return new TemporarySnapshot(this, volumes, id);
+    }
+
+    /** Throws if a file system no longer fits into a copy with the size that the caller knows. Needs the locks. */
+    public void requireSameSizes(List<VolumeItem> volumes) throws IOException {
+        for (VolumeItem volume : volumes) {
+            if (volume.getGrows() && DiskFiles.size(path(volume)) > volume.getSize()) {
+                throw new IOException("Volume '%s' has grown meanwhile. Try again.".formatted(volume.getName()));
+            }
+        }
     }
 
     /**

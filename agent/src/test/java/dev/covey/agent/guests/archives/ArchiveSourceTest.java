@@ -74,14 +74,15 @@ final class ArchiveSourceTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void coveyAndGnuTarReadBothFormats(boolean sparse) throws IOException {
-        assertHasTheEntries(new ArchiveSource(entries, sparse).readAllBytes());
+        assertHasTheEntries(new ArchiveSource(entries, sparse, ArchiveSource.LaterEntries.NONE).readAllBytes());
     }
 
     @Test
     void aTerabyteOfHolesCostsNothing() throws IOException {
         DiskFiles.extend(directory.resolve("disk-0.raw"), 1L << 40);
         DiskFiles.extend(directory.resolve("disk-1.raw"), 1L << 40);
-        TarArchiveInputStream tar = ArchiveFormat.open(new ArchiveSource(entries, true));
+        TarArchiveInputStream tar =
+                ArchiveFormat.open(new ArchiveSource(entries, true, ArchiveSource.LaterEntries.NONE));
         assertThat(ArchiveFormat.next(tar)).isEqualTo("disk-0.raw");
         assertThat(ArchiveFormat.next(tar)).isEqualTo("disk-1.raw");
         assertThat(ArchiveFormat.extract(tar, directory.resolve("copy"))).hasSize(1L << 40);
@@ -91,13 +92,16 @@ final class ArchiveSourceTest {
 
     private byte[] encode() throws IOException {
         try (var encoder = new DifferenceEncoder(
-                new ArchiveSource(entries, true), directory.resolve("last"), directory, "0123456789ab")) {
+                new ArchiveSource(entries, true, ArchiveSource.LaterEntries.NONE),
+                directory.resolve("last"),
+                directory,
+                "0123456789ab")) {
             return encoder.readAllBytes();
         }
     }
 
     private static byte[] decode(byte[] difference, byte[] base) throws IOException {
-        return new DifferenceDecoder(new ByteArrayInputStream(difference), _ -> new ByteArrayInputStream(base))
+        return new DifferenceDecoder(new ByteArrayInputStream(difference), () -> new ByteArrayInputStream(base))
                 .readAllBytes();
     }
 
@@ -113,8 +117,7 @@ final class ArchiveSourceTest {
         assertHasTheEntries(decode(difference, first));
         first[100_000]++;
         for (byte[] base : List.of(first, new byte[0])) {
-            assertThatThrownBy(() -> decode(difference, base))
-                    .isInstanceOf(DifferenceDecoder.UnreadableBaseException.class);
+            assertThatThrownBy(() -> decode(difference, base)).isInstanceOf(UnreadableBaseException.class);
         }
     }
 }

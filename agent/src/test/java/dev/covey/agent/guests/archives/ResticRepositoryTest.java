@@ -2,9 +2,11 @@ package dev.covey.agent.guests.archives;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.runtime.task.TaskRunner;
+import dev.covey.wire.BackupOwners;
 import dev.covey.wire.v1.RepositoryAccess;
 import dev.covey.wire.v1.RepositoryRequest;
 import dev.covey.wire.v1.StoredBackup;
@@ -13,6 +15,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which backups the retention rules keep, in a real repository. */
+/** Retention, locks and faults of restic, in a real repository. */
 @Timeout(300)
 @Tag("integration")
 final class ResticRepositoryTest {
@@ -31,13 +37,9 @@ final class ResticRepositoryTest {
     @Test
     void eachRuleKeepsItsBackupsAndOtherInstancesKeepAll(@TempDir Path directory) throws IOException {
         Assumptions.assumeTrue(PROGRAMS.find("restic").isPresent(), "needs restic");
-        var access = RepositoryAccess.newBuilder()
-                .setLocation(directory.resolve("repository").toString())
-                .setPassphrase("correct horse")
-                .build();
+        RepositoryAccess access = accessIn(directory);
         try (TaskRunner tasks = new TaskRunner("test")) {
-            var repository = new ResticRepository(
-                    access, new ArchiveWorkspace(directory, PROGRAMS, tasks, () -> false), directory.resolve("cache"));
+            var repository = repository(access, directory, tasks, InstantSource.system());
             repository.open();
             // Each rule counts the newest backup, and so keeps one more. 17 March is a Wednesday.
             save(access, "db", "last", "2021-03-17 12:30:00");
@@ -64,6 +66,81 @@ final class ResticRepositoryTest {
         }
     }
 
+    @Test
+    @Tag("long")
+    void aPartStaysAsLongAsABackupNeedsIt(@TempDir Path directory) throws IOException {
+        Assumptions.assumeTrue(PROGRAMS.find("restic").isPresent(), "needs restic");
+        RepositoryAccess access = accessIn(directory);
+        String shop = BackupOwners.ofProject("shop");
+        String parts = BackupOwners.ofParts(shop).orElseThrow();
+        try (TaskRunner tasks = new TaskRunner("test")) {
+            var repository = repository(access, directory, tasks, InstantSource.system());
+            repository.open();
+            for (String part : List.of("old-0", "new-0", "images")) {
+                save(access, parts, part, "2021-03-17 10:00:00");
+            }
+            save(access, shop, "old,needs=images", "2021-03-17 11:00:00");
+            save(access, shop, "new,needs=images", "2021-03-17 12:00:00");
+
+            repository.retain(RepositoryRequest.Retention.newBuilder()
+                    .addInstances(shop)
+                    .setLast(1)
+                    .build());
+            assertThat(repository.list())
+                    .extracting(StoredBackup::getId)
+                    .containsExactlyInAnyOrder("new", "new-0", "images");
+
+            repository.delete("new");
+            assertThat(repository.list()).isEmpty();
+        }
+    }
+
+    /** Changing the passphrase takes the exclusive lock, and then waits for input. */
+    @Test
+    void theLockOfAnotherMachineIsRemovedOnlyOnceItIsNoLongerRenewed(@TempDir Path directory) throws Exception {
+        Assumptions.assumeTrue(HostPrograms.isRoot() && PROGRAMS.find("restic").isPresent(), "needs root and restic");
+        RepositoryAccess access = accessIn(directory);
+        try (TaskRunner tasks = new TaskRunner("test")) {
+            var now = repository(access, directory, tasks, InstantSource.system());
+            now.open();
+            var lost = new ProcessBuilder(
+                    "unshare", "--uts", "sh", "-c", "hostname lost && exec restic --no-cache key passwd");
+            lost.environment().put("RESTIC_REPOSITORY", access.getLocation());
+            lost.environment().put("RESTIC_PASSWORD", access.getPassphrase());
+            Process holder = lost.start();
+            try {
+                await().atMost(Duration.ofMinutes(1)).until(() -> !now.restic().removeAbandonedLocks());
+            } finally {
+                holder.destroyForcibly().waitFor();
+            }
+            assertThat(now.restic().removeAbandonedLocks()).isFalse();
+            byte[] archive = new byte[3 << 20];
+            new Random(1).nextBytes(archive);
+
+            var later = repository(
+                    access,
+                    directory,
+                    tasks,
+                    InstantSource.offset(InstantSource.system(), ResticProgram.ABANDONED_AFTER));
+            later.save(backup("first"), new ByteArrayInputStream(archive));
+
+            assertThat(later.read("first")).hasBinaryContent(archive);
+        }
+    }
+
+    private static RepositoryAccess accessIn(Path directory) {
+        return RepositoryAccess.newBuilder()
+                .setLocation(directory.resolve("repository").toString())
+                .setPassphrase("correct horse")
+                .build();
+    }
+
+    private static ResticRepository repository(
+            RepositoryAccess access, Path directory, TaskRunner tasks, InstantSource clock) {
+        var work = new ArchiveWorkspace(directory, PROGRAMS, tasks, () -> false);
+        return new ResticRepository(new ResticProgram(access, work, directory.resolve("cache"), clock));
+    }
+
     /** The file "fault" has the number of the call that goes wrong, and how. A hang lasts until it is given up. */
     @ParameterizedTest
     @ValueSource(strings = {"exit 1", "exit 0", "touch hangs; exec sleep 100"})
@@ -80,17 +157,15 @@ final class ResticRepositoryTest {
                         """.formatted(
                                 PROGRAMS.find("restic").orElseThrow())),
                 PosixFilePermissions.fromString("rwx------"));
-        var access = RepositoryAccess.newBuilder()
-                .setLocation(directory.resolve("repository").toString())
-                .setPassphrase("correct horse")
-                .build();
+        RepositoryAccess access = accessIn(directory);
         try (TaskRunner tasks = new TaskRunner("test")) {
             var work = new ArchiveWorkspace(
                     directory,
                     new HostPrograms(directory.toString()),
                     tasks,
                     () -> Files.exists(directory.resolve("hangs")));
-            var repository = new ResticRepository(access, work, directory.resolve("cache"));
+            var repository = new ResticRepository(
+                    new ResticProgram(access, work, directory.resolve("cache"), InstantSource.system()));
             inject(directory, "0");
             repository.open();
             inject(directory, "0");

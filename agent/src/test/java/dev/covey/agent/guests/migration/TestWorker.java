@@ -23,6 +23,7 @@ import dev.covey.agent.platform.session.MasterAddressBook;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.SetHash;
+import dev.covey.wire.v1.ArchiveReply;
 import dev.covey.wire.v1.ArchiveRequest;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
@@ -155,11 +156,32 @@ public record TestWorker(
         }
     }
 
-    private record Master(OutputStream output) implements ReplyChannel {
+    /**
+     * Runs a request, and returns the replies that are no output.
+     *
+     * @param progress runs whenever the task has read a piece of an archive, and at other times
+     */
+    public static List<ArchiveReply> ask(
+            Map<NodeRequest.TaskCase, NodeTask> tasks, NodeRequest.Builder request, Runnable progress)
+            throws IOException, TaskException {
+        var master = new Master(OutputStream.nullOutputStream(), new CopyOnWriteArrayList<>(), progress);
+        var _ = Objects.requireNonNull(tasks.get(request.getTaskCase()))
+                .run(request.build(), new NodeReplyStream(master));
+        return master.replies();
+    }
+
+    private record Master(OutputStream output, List<ArchiveReply> replies, Runnable progress) implements ReplyChannel {
+        Master(OutputStream output) {
+            this(output, new CopyOnWriteArrayList<>(), () -> {});
+        }
+
         @Override
         public boolean send(NodeReply.Builder reply) {
             try {
                 reply.getOutput().writeTo(output);
+                if (reply.hasArchive()) {
+                    replies.add(reply.getArchive());
+                }
                 return true;
             } catch (IOException e) {
                 return false;
@@ -178,6 +200,7 @@ public record TestWorker(
 
         @Override
         public boolean isCancelled() {
+            progress.run();
             return false;
         }
 
