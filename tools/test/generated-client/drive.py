@@ -214,6 +214,7 @@ def repositories():
         changed = write("update_backup_repository", made.id, body=request("ScheduleRepository", keepLast=5))
         assert changed.schedule.keep_last == 5
         assert call("list_backup_repository_backups", made.id).items == []
+        assert call("list_backup_repository_contents", made.id).items == []
         kind.delete("one")
 
 

@@ -2811,6 +2811,21 @@ export interface Repository {
   verifyError: string;
 }
 
+export interface RepositoryItem {
+  id: string;
+  type: "project" | "container" | "vm";
+  name: string;
+  diskBytes: number;
+  savedAt: string;
+}
+
+export interface RepositoryItemList {
+  items: RepositoryItem[];
+  continue?: string;
+  revision: number;
+  incomplete?: boolean;
+}
+
 export interface RepositoryList {
   items: Repository[];
   continue?: string;
@@ -5707,6 +5722,9 @@ export interface Paths {
       body: BulkRequest;
       answer: BulkResult;
     };
+  };
+  "backup-repositories/{repository}/contents": {
+    GET: { query: { filter?: string; sort?: string }; answer: RepositoryItemList };
   };
   "backup-repositories/{repository}/backups": {
     GET: { query: { filter?: string; sort?: string }; answer: InstanceBackupList };
@@ -9736,10 +9754,13 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "integer",
       description: "Between checks, which read all data; 0 for on demand only.",
     },
-    "instances": {"type":"array","description":"Names or ids; empty for all."},
+    "instances": {
+      type: "array",
+      description: "Names or ids, with the projects that these belong to; empty for all instances and projects.",
+    },
     "keepLast": {
       type: "integer",
-      description: "Keeps so many of each instance's newest backups.",
+      description: "Keeps so many of each instance's and each project's newest backups.",
     },
     "keepHourly": {
       type: "integer",
@@ -9762,7 +9783,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
   SaveInstancesRequest: {
     "instances": {
       type: "array",
-      description: "Names or ids. Default: those of the schedule, which are all unless it names some.",
+      description: "Names or ids. Default: what the schedule saves, which is all instances and projects unless it names instances.",
     },
   },
   BackupFileRequest: {

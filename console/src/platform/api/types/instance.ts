@@ -14,5 +14,5 @@ export type {
 
 export type { Repository } from "~/platform/api/schema";
 
-export type InstanceBackup = api.InstanceBackupList["items"][number];
+export type RepositoryItem = api.RepositoryItemList["items"][number];
 export type Guest = NonNullable<api.Instance["guest"]>;

@@ -195,8 +195,8 @@ public final class ClusterSimulation implements AutoCloseable {
         return new ResourceSeeder(store());
     }
 
-    /** Writes a backup repository before anything runs. */
-    public void repository(String name) {
+    /** Writes a backup repository before anything runs; a schedule has its first backup at {@code from}. */
+    public void repository(String name, Optional<Duration> from) {
         seed().create(
                         name,
                         new RepositorySpec(
@@ -204,9 +204,9 @@ public final class ClusterSimulation implements AutoCloseable {
                                 "",
                                 ResourceSeeder.sealed("passphrase"),
                                 Optional.empty(),
-                                RepositorySchedule.DEFAULT,
+                                RepositorySchedule.DEFAULT.withEveryHours(from.isPresent() ? 1 : 0),
                                 Map.of(),
-                                NodeClock.BEGINNING));
+                                NodeClock.BEGINNING.plus(from.orElse(Duration.ZERO))));
     }
 
     /** Writes an image before anything runs; the first one brings a flavor. */

@@ -5,11 +5,14 @@ import dev.covey.master.cluster.membership.join.JoinCommandFormatter;
 import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
 import dev.covey.master.cluster.upgrade.NodeRebootClient;
 import dev.covey.master.cluster.upgrade.RebootJob;
+import dev.covey.master.elastic.ElasticProduct;
 import dev.covey.master.elastic.clusters.RolloutJob;
 import dev.covey.master.elastic.projects.ProjectBackupJob;
 import dev.covey.master.elastic.projects.ProjectDeleteJob;
 import dev.covey.master.elastic.projects.ProjectDeployJob;
 import dev.covey.master.elastic.projects.ProjectRestoreJob;
+import dev.covey.master.guests.backups.BackupServices;
+import dev.covey.master.guests.backups.RepositoryJob;
 import dev.covey.master.guests.images.ImagePullJob;
 import dev.covey.master.guests.images.ImageReceiver;
 import dev.covey.master.guests.volumes.VolumeAction;
@@ -33,7 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Wires the real jobs for projects, volumes and reboots to a simulated master. For one thread. */
+/** Wires the real jobs for projects, volumes, backups and reboots to a simulated master. For one thread. */
 final class DataJobs implements AutoCloseable {
     private final SimulatedWorld world;
     private final ThreadedJobs threads = new ThreadedJobs();
@@ -75,6 +78,7 @@ final class DataJobs implements AutoCloseable {
                 clock,
                 host.time(),
                 tasks);
+        var backups = new BackupServices(new ImageReceiver(broker, steps, blobs), seals, clock, tasks, thread::pause);
         List<OperationJob> all = new ArrayList<>(List.of(
                 deploys,
                 new ProjectDeleteJob(steps, thread::pause),
@@ -85,9 +89,10 @@ final class DataJobs implements AutoCloseable {
                         clock,
                         thread::pause,
                         world.products().workloads(new ClusterMetrics())),
-                new ProjectBackupJob(dependencies),
+                new ProjectBackupJob(backups),
                 new ProjectRestoreJob(dependencies, deploys)));
         Stream.of(VolumeAction.values()).forEach(action -> all.add(new VolumeJob(action, broker, steps)));
+        all.addAll(RepositoryJob.all(backups, ElasticProduct.BACKUP_SUBJECTS));
         return all;
     }
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A master and a worker run with the core alone, and with the core and each product. */
 final class ProductSetsTest {
     private static final Product VPN = new VpnProduct(_ -> SiteProbe.Finding.GOOD, Optional.empty());
-    private static final Product GUESTS = new GuestProduct(List.of());
+    private static final Product GUESTS = new GuestProduct(List.of(), List.of());
     private static final Product ELASTIC = new ElasticProduct();
 
     static Stream<Arguments> productSets() {

@@ -44,6 +44,7 @@ import dev.covey.master.elastic.openstack.StackController;
 import dev.covey.master.elastic.openstack.StackEffect;
 import dev.covey.master.elastic.openstack.StackEffectHandler;
 import dev.covey.master.elastic.openstack.StackReconciler;
+import dev.covey.master.elastic.projects.ProjectBackup;
 import dev.covey.master.elastic.projects.ProjectBackupJob;
 import dev.covey.master.elastic.projects.ProjectDeleteJob;
 import dev.covey.master.elastic.projects.ProjectDeployJob;
@@ -57,6 +58,8 @@ import dev.covey.master.elastic.workers.ElasticWorkerController;
 import dev.covey.master.elastic.workers.ElasticWorkerJoinJob;
 import dev.covey.master.elastic.workers.ElasticWorkerLeaveJob;
 import dev.covey.master.elastic.workers.StartElasticWorker;
+import dev.covey.master.guests.backups.BackupServices;
+import dev.covey.master.guests.backups.BackupSubject;
 import dev.covey.master.guests.images.ImagePullJob;
 import dev.covey.master.guests.images.ImageReceiver;
 import dev.covey.master.guests.secrets.SecretConsumer;
@@ -81,6 +84,9 @@ import java.util.Optional;
 public record ElasticProduct() implements Product {
     /** What the guests product must give the new values of secrets to. */
     public static final List<SecretConsumer> SECRET_CONSUMERS = List.of(new SecretRollouts());
+
+    /** What the guests product must add to scheduled backups. */
+    public static final List<BackupSubject.Finder> BACKUP_SUBJECTS = List.of(ProjectBackup::scheduled);
 
     @Override
     public void addTo(ApiBuilder api) {
@@ -147,7 +153,7 @@ public record ElasticProduct() implements Product {
         return List.of(
                 projects,
                 new ProjectDeleteJob(jobs.steps(), TaskRunner::pause),
-                new ProjectBackupJob(jobs),
+                new ProjectBackupJob(BackupServices.of(jobs)),
                 new ProjectRestoreJob(jobs, projects),
                 rollout,
                 new DeployJob(pull, rollout, jobs.steps(), jobs.seals()),

@@ -12,6 +12,8 @@ import dev.covey.master.cluster.workloads.ProductWorkloads;
 import dev.covey.master.guests.archives.ArchiveEndpoints;
 import dev.covey.master.guests.archives.InstanceCopyJob;
 import dev.covey.master.guests.archives.VolumeUploadEndpoints;
+import dev.covey.master.guests.backups.BackupServices;
+import dev.covey.master.guests.backups.BackupSubject;
 import dev.covey.master.guests.backups.InstanceBackupEndpoints;
 import dev.covey.master.guests.backups.RepositoryDataLoss;
 import dev.covey.master.guests.backups.RepositoryEndpoints;
@@ -88,8 +90,10 @@ import java.util.stream.Stream;
  * side.
  *
  * @param secretConsumers what uses secrets besides single instances
+ * @param backupSubjects find what a repository's schedule saves besides instances
  */
-public record GuestProduct(List<SecretConsumer> secretConsumers) implements Product {
+public record GuestProduct(List<SecretConsumer> secretConsumers, List<BackupSubject.Finder> backupSubjects)
+        implements Product {
     @Override
     public void addTo(ApiBuilder api) {
         CommandExecutor executor = api.executor();
@@ -175,7 +179,7 @@ public record GuestProduct(List<SecretConsumer> secretConsumers) implements Prod
                 new MigrationJob(jobs.broker(), jobs.steps(), jobs.clock(), TaskRunner::pause)));
         Stream.of(VolumeAction.values()).forEach(action -> all.add(new VolumeJob(action, jobs.broker(), jobs.steps())));
         all.addAll(InstanceCopyJob.all(images, jobs.seals(), jobs.tasks()));
-        all.addAll(RepositoryJob.all(images, jobs.seals(), jobs.tasks()));
+        all.addAll(RepositoryJob.all(BackupServices.of(jobs), backupSubjects));
         return all;
     }
 

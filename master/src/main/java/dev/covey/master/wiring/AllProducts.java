@@ -22,7 +22,7 @@ public final class AllProducts {
     public static ProductSet of(SiteProbe probe, Optional<ImportUploads> importer) {
         return new ProductSet(List.of(
                 new VpnProduct(probe, importer),
-                new GuestProduct(ElasticProduct.SECRET_CONSUMERS),
+                new GuestProduct(ElasticProduct.SECRET_CONSUMERS, ElasticProduct.BACKUP_SUBJECTS),
                 new ElasticProduct()));
     }
 }

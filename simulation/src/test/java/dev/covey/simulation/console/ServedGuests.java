@@ -8,6 +8,7 @@ import dev.covey.master.elastic.openstack.CloudStub;
 import dev.covey.master.elastic.projects.ProjectDeleteJob;
 import dev.covey.master.elastic.projects.ProjectDeployJob;
 import dev.covey.master.guests.archives.InstanceCopyJob;
+import dev.covey.master.guests.backups.BackupServices;
 import dev.covey.master.guests.backups.RepositoryJob;
 import dev.covey.master.guests.images.ImageDownloadJob;
 import dev.covey.master.guests.images.ImagePullJob;
@@ -109,7 +110,8 @@ final class ServedGuests implements AutoCloseable {
                 new FailingOrder()));
         Stream.of(VolumeAction.values()).forEach(action -> jobs.add(new VolumeJob(action, broker, commands)));
         jobs.addAll(InstanceCopyJob.all(images, ScriptCommandParser.SEALS, tasks));
-        jobs.addAll(RepositoryJob.all(images, ScriptCommandParser.SEALS, tasks));
+        jobs.addAll(RepositoryJob.all(
+                new BackupServices(images, ScriptCommandParser.SEALS, clock, tasks, pause), List.of()));
         simulation.chores().add(jobs);
     }
 

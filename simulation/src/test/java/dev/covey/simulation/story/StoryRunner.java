@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Plays a script. Its first lines say what there is: {@code masters A…}, {@code workers A…}, {@code route NAME},
  * {@code inbound NAME on WORKER [route NAME]}, {@code user NAME …}, {@code instance NAME class CLASS}, {@code volume
- * NAME of INSTANCE on WORKER replica WORKER}, {@code image NAME [crashes] [volume PATH]}, {@code repository NAME}. Then
- * come lines {@code at TIME VERB…} in the order of time, and {@code end TIME}. Empty lines and those that begin with
- * {@code #} are passed over. For one thread; used once.
+ * NAME of INSTANCE on WORKER replica WORKER}, {@code image NAME [crashes] [volume PATH]}, {@code repository NAME
+ * [hourly-from TIME]}. Then come lines {@code at TIME VERB…} in the order of time, and {@code end TIME}. Empty lines
+ * and those that begin with {@code #} are passed over. For one thread; used once.
  */
 public final class StoryRunner {
 
@@ -88,7 +88,8 @@ public final class StoryRunner {
                                 new SimulatedImages.Behavior(
                                         line.has("crashes"),
                                         line.after("volume").stream().toList()));
-            case "repository" -> simulation().repository(line.at(1));
+            case "repository" ->
+                simulation().repository(line.at(1), line.after("hourly-from").map(ScriptLine::duration));
             case "instance" -> simulation().instance(line.at(1), kind(line));
             case "volume" ->
                 simulation()

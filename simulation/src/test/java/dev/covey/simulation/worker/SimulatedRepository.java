@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A backup repository that all workers reach, and that keeps everything until it is deleted. The archive of volumes is
- * a number that stands for their writes. For one thread at a time.
+ * A backup repository that all workers reach, and that keeps everything until it is deleted. An archive is a number
+ * that stands for the writes in its volumes, and lacks a container's own files. For one thread at a time.
  */
 public final class SimulatedRepository {
     private record Saved(StoredBackup backup, ByteString archive) {}
@@ -34,9 +34,6 @@ public final class SimulatedRepository {
         if (request.hasBackup()) {
             return Objects.requireNonNull(saved.get(request.getBackup().getId()))
                     .archive();
-        }
-        if (!request.getInstance().getId().isEmpty()) {
-            throw new UnsupportedOperationException("The backup of a container's own files is not simulated.");
         }
         archives.add(request.getInstance().getVolumesList().stream()
                 .map(volume -> worker.primary(volume).orElseThrow().writes())

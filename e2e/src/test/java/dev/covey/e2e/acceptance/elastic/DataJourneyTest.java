@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Takes a real PostgreSQL, whose file names no volume, through a rename, a failed deploy, a deletion and the trash. */
+/**
+ * Takes a real PostgreSQL, whose file names no volume, through a rename, a failed deploy, a deletion, the trash and a
+ * backup.
+ */
 @Tag("acceptance")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class DataJourneyTest {
@@ -122,10 +125,7 @@ final class DataJourneyTest {
     @Order(4)
     void aDeletedProjectRunsNothingAndReturnsWithItsRows() {
         succeeds("covey project delete shop --volumes");
-        VpnTestCluster.until(
-                "its containers have stopped",
-                BOUND,
-                () -> host.run("podman ps -q").isBlank());
+        awaitNoContainer();
         assertThat(succeeds("covey volume list")).doesNotContain("shop");
 
         succeeds("covey trash restore project/shop");
@@ -136,6 +136,25 @@ final class DataJourneyTest {
 
     @Test
     @Order(5)
+    void aScheduleSavesTheProjectWhichReturnsAfterTheTrashWasEmptied() {
+        succeeds(
+                "echo passphrase >/root/pass; covey backup repository add local --to /root/backups --passphrase-file /root/pass");
+        succeeds("covey backup repository schedule local --every 1h");
+        VpnTestCluster.until(
+                "the schedule runs", () -> succeeds("covey operations").contains("instance-backup"));
+        succeeds("covey project backup shop");
+        sql(database(), "INSERT INTO t VALUES (0)");
+        succeeds("covey project backup shop");
+        succeeds("covey project delete shop --volumes && covey trash empty --forever");
+        awaitNoContainer();
+        assertThat(succeeds("covey backup list").lines().filter(line -> line.matches(".* project +shop +local .*")))
+                .hasSize(3);
+        succeeds("covey project restore shop");
+        assertThat(rows()).isEqualTo("1002");
+    }
+
+    @Test
+    @Order(6)
     void aContainerGetsItsFilesBackAfterANewImageAndAfterItsDeletion() {
         succeeds(
                 "covey image import web /root/web.tar && covey network create own && covey instance create box --image web --network own --shutdown-timeout 1s -- sleep 1000 && covey instance exec box -- sh -c 'echo mine >/note'");
@@ -159,7 +178,7 @@ final class DataJourneyTest {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void onlyAnEmptiedTrashErasesData() {
         succeeds("covey instance delete box && covey instance delete next && covey project delete shop --volumes");
         assertThat(shell("covey trash empty --yes")).doesNotContain("exit 0");
@@ -176,7 +195,7 @@ final class DataJourneyTest {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void aDeployLeavesADatabaseAloneThatWasMadeByHand() {
         succeeds(
                 "covey network create shop && covey service create shop-db --image localhost:5000/postgres --login registry --stateful --network shop --alias db --min-ready 1 --health-command 'psql -h db -U postgres -l'");
@@ -184,6 +203,13 @@ final class DataJourneyTest {
         succeeds(
                 "sed '/^  db:/,/x-covey/d; /depends_on/d' compose.yaml >alone.yaml && covey project deploy -f alone.yaml --yes");
         assertThat(rows()).isEqualTo("7");
+    }
+
+    private void awaitNoContainer() {
+        VpnTestCluster.until(
+                "its containers have stopped",
+                BOUND,
+                () -> host.run("podman ps -q").isBlank());
     }
 
     private String database() {

@@ -27,10 +27,18 @@ final class GuestBackupTest {
     void deletedGuestsAreRestoredWithTheSameContent() {
         GuestLab lab = CLUSTER.get();
         createGuests(lab, "");
-        String content = lab.exec("vm", VM_CONTENT);
+
         assertThat(lab.refused("backup instance save")).contains("no repository");
         lab.covey("backup repository add local --to /root/backups --passphrase-file" + " /root/pass");
+        lab.exec("box", "echo old >/own; echo old >/data/note");
+        lab.exec("vm", "sync");
+        lab.covey("backup instance save");
+        lab.exec("box", "echo own >/own; echo volume >/data/note");
+        lab.exec("vm", "head -c 100000 /dev/urandom >>/data/random");
+        String content = lab.exec("vm", VM_CONTENT);
         assertThat(lab.covey("backup instance save")).contains("Backed up 2 instances");
+        assertThat(lab.master.run("restic -r /root/backups -p /root/pass ls --tag name=vm latest"))
+                .contains("disk-0.000001.changes");
         assertThat(lab.api("instances/box").at("/guest/protection").has("lastBackupAt"))
                 .isTrue();
         lab.covey("backup repository schedule local --instance vm");

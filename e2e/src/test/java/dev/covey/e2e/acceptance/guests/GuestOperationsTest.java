@@ -60,7 +60,9 @@ final class GuestOperationsTest {
             String backup = lab.start("backup instance save app");
             VpnTestCluster.until(
                     "the backup has begun",
-                    () -> GuestLab.disks(workers.getLast()).size() > copies.size());
+                    () -> !workers.getFirst()
+                            .run("pgrep -f '[r]estic backup' || :")
+                            .isBlank());
             lab.covey("master transfer master");
             assertResumed(lab, backup);
             assertThat(lab.covey("backup instance list").lines().filter(line -> line.contains("app")))

@@ -1,6 +1,5 @@
 package dev.covey.master.elastic.projects;
 
-import dev.covey.master.guests.backups.RepositoryArchives;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.StoredAt;
@@ -10,8 +9,8 @@ import dev.covey.model.guests.storage.CopiedGrowth;
 import dev.covey.model.guests.storage.ImageBlob;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.json.Json;
+import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.blob.BlobStore;
-import dev.covey.wire.v1.StoredBackup;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -21,18 +20,21 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Everything of a project's backup except the data, which is in its parts. In the repository it is a number of four
- * bytes, that many bytes of this record's JSON, and then the files of the images, each once and in their order. It is
- * saved last, so a backup without it is incomplete. The repository encrypts it.
+ * bytes, that many bytes of this record's JSON. The files of the images follow, each once and in their order, either
+ * there or as a part. It is saved last, so a backup without it is incomplete. The repository encrypts it.
  *
  * @param format rises when older versions can no longer read it
  * @param images those of its services, and the archives of its files
  * @param serviceImages the digest of each service's image, by the service's name
  * @param secrets those that it uses and does not own
+ * @param imageBackup id of the part that has the files of the images
  */
+@OmitsAbsentFields
 @StoredAt("file/project-bundle")
 record ProjectBundle(
         int format,
@@ -41,11 +43,11 @@ record ProjectBundle(
         Map<String, String> serviceImages,
         List<SavedSecret> secrets,
         List<SavedDomain> domains,
-        List<SavedPart> parts) {
+        List<SavedPart> parts,
+        Optional<String> imageBackup) {
+    static final int WITH_IMAGES = 1;
+    private static final int IMAGES_APART = 2;
 
-    static final int FORMAT = 1;
-
-    private static final String OWNER = RepositoryArchives.OWNER_PREFIX + "project:";
     private static final int MAX_JSON_BYTES = 16 << 20;
 
     /** An image with the name that it had. */
@@ -85,21 +87,15 @@ record ProjectBundle(
     record SavedVolume(String key, long bytes, Optional<CopiedGrowth> growth) {}
 
     ProjectBundle {
-        FieldChecks.that(format == FORMAT, "the backup's format", "1", format);
+        FieldChecks.that(format == WITH_IMAGES || format == IMAGES_APART, "the backup's format", "1 or 2", format);
     }
 
-    /** Returns what a repository knows the bundles of the project with this id by. */
-    static String owner(String project) {
-        return OWNER + project;
-    }
-
-    /** Returns the same for their parts. */
-    static String partOwner(String project) {
-        return RepositoryArchives.OWNER_PREFIX + "part:" + project;
-    }
-
-    static boolean isBundle(StoredBackup backup) {
-        return backup.getInstance().startsWith(OWNER);
+    /** Returns the bundle with its images in a part, whose id follows from the project's id and their content. */
+    ProjectBundle withImagesApart(String project) {
+        String digests = blobs().stream().map(ImageBlob::digest).collect(Collectors.joining(" "));
+        String id = "images-" + Sha256Digests.hex(project + " " + digests).substring(0, 32);
+        return new ProjectBundle(
+                IMAGES_APART, definition, images, serviceImages, secrets, domains, parts, Optional.of(id));
     }
 
     /** Returns the files of its images, each once. */
@@ -114,6 +110,12 @@ record ProjectBundle(
         byte[] json = Json.bytes(this);
         new DataOutputStream(out).writeInt(json.length);
         out.write(json);
+        if (imageBackup.isEmpty()) {
+            writeImages(out, files);
+        }
+    }
+
+    void writeImages(OutputStream out, BlobStore files) throws IOException {
         for (ImageBlob blob : blobs()) {
             Files.copy(
                     files.find(blob.digest())

@@ -38,6 +38,7 @@ import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.wire.BackupOwners;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -337,7 +338,7 @@ public record ProjectEndpoints(
         return start(call, "backup", context -> {
             var project = context.resources().find(ElasticKinds.PROJECT, call.variable("project"));
             context.actor().require(TokenScope.Verb.UPDATE, GuestKinds.REPOSITORY.plural());
-            repository.requireIdle(context.resources());
+
             return ProjectOperations.start(
                     context,
                     operation,
@@ -349,7 +350,7 @@ public record ProjectEndpoints(
 
     private Stream<ProjectBackupView> backups(RepositoryArchives repository) {
         return repository.list(executor.reader().local()).stream()
-                .filter(ProjectBundle::isBundle)
+                .filter(BackupOwners::isOfProject)
                 .map(backup -> new ProjectBackupView(
                         backup.getId(),
                         backup.getName(),

@@ -121,8 +121,7 @@ public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) 
 
         String run() throws InterruptedException, IOException {
             job.stage(IMAGES);
-            ProjectBundle bundle =
-                    repository.read(job, "bundle " + jobs.clock().nanos(), asked.backup(), this::readImages);
+            ProjectBundle bundle = readBundle();
             if (!job.resources().exists(ElasticKinds.PROJECT, id)) {
                 requireFree(job.resources(), asked.project());
                 restoreData(bundle);
@@ -153,8 +152,21 @@ public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) 
             return "Project '%s' is restored from backup %s.".formatted(asked.project(), asked.backup());
         }
 
-        private ProjectBundle readImages(InputStream in) throws IOException, InterruptedException {
-            ProjectBundle bundle = ProjectBundle.read(in);
+        /** Also restores the images. */
+        private ProjectBundle readBundle() throws IOException, InterruptedException {
+            ProjectBundle bundle = repository.read(job, "bundle " + jobs.clock().nanos(), asked.backup(), in -> {
+                ProjectBundle read = ProjectBundle.read(in);
+                return read.imageBackup().isPresent() ? read : readImages(read, in);
+            });
+            Optional<String> images = bundle.imageBackup();
+            return images.isEmpty()
+                    ? bundle
+                    : repository.read(
+                            job, "images " + jobs.clock().nanos(), images.get(), in -> readImages(bundle, in));
+        }
+
+        private ProjectBundle readImages(ProjectBundle bundle, InputStream in)
+                throws IOException, InterruptedException {
             // Masters keep only the files that an image lists.
             for (SavedImage image : bundle.images()) {
                 register(image, false);

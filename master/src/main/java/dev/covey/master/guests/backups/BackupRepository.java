@@ -3,6 +3,7 @@ package dev.covey.master.guests.backups;
 import dev.covey.master.guests.archives.ArchiveTransfer;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationHistory;
 import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.master.platform.requests.NodeRequestBroker;
@@ -39,11 +40,16 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A repository for backups of instances: how workers open it, and what its operations say about it. */
+/** A repository for backups of instances and projects: how workers open it, and what its operations say about it. */
 record BackupRepository(Key key, String name, RepositorySpec spec) {
 
     static BackupRepository of(Resource<RepositorySpec, NoStatus> resource) {
         return new BackupRepository(resource.key(), resource.name(), resource.spec());
+    }
+
+    /** Finds one by its name or id, or throws a not-found problem. */
+    static BackupRepository find(Resources resources, String name) {
+        return of(resources.find(GuestKinds.REPOSITORY, name));
     }
 
     /** Returns its spec with another schedule, whose names mean the instances that have them now. */
@@ -90,6 +96,15 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
     /** Returns the request for an action on it. */
     NodeRequest.Builder request(RepositoryRequest.Builder action, StoreSealer seals) {
         return NodeRequest.newBuilder().setRepository(action.setRepository(access(seals)));
+    }
+
+    /** Has a worker carry out an action, once in a job, and waits for its end. */
+    void ask(JobContext job, RepositoryRequest.Builder action, BackupServices services) throws InterruptedException {
+        String step = action.getActionCase().name();
+        String worker = services.steps().once(job, step + " worker", () -> worker(job.resources()));
+        services.broker()
+                .start(job, step, worker, request(action, services.seals()))
+                .awaitEnd();
     }
 
     /** Returns the id of a worker that can open it: a ready one, and one with instances if possible. */
@@ -141,11 +156,12 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
                 each -> name.equals(each.spec().parameters().get(RepositorySpec.PARAMETER)) && wanted.test(each));
     }
 
-    /** Returns the operation that is using it. restic deletes and checks only while it is alone. */
-    Optional<Resource<OperationSpec, OperationStatus>> unfinished(Resources resources, Predicate<String> types) {
+    /** Returns the newest matching operation that is using it, or waits for it. */
+    Optional<Resource<OperationSpec, OperationStatus>> unfinished(
+            Resources resources, Predicate<Resource<OperationSpec, OperationStatus>> wanted) {
         return history(
                         resources,
-                        each -> types.test(each.spec().type())
+                        each -> wanted.test(each)
                                 && each.status()
                                         .filter(status ->
                                                 status.attempt() == each.spec().attempt()

@@ -26,18 +26,18 @@ import dev.covey.master.platform.operations.OperationView;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.Key;
-import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.storage.RepositorySchedule;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.BackupOwners;
 import dev.covey.wire.v1.ArchiveRequest;
 import dev.covey.wire.v1.StoredBackup;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The REST endpoints that save, list, verify, restore and delete backups of instances. */
@@ -48,9 +48,10 @@ public record InstanceBackupEndpoints(
     private static final String ONE = ALL + "/{backup}";
 
     /**
-     * The request to back up instances now.
+     * The request to back up now.
      *
-     * @param instances Names or ids. Default: those of the schedule, which are all unless it names some.
+     * @param instances Names or ids. Default: what the schedule saves, which is all instances and projects unless it
+     *     names instances.
      */
     record SaveInstancesRequest(Optional<List<String>> instances) {}
 
@@ -88,16 +89,55 @@ public record InstanceBackupEndpoints(
         }
     }
 
+    /** What a backup is of. */
+    enum BackupType {
+        PROJECT,
+        CONTAINER,
+        VM
+    }
+
+    /**
+     * One backup of a project or an instance, which need not exist any longer.
+     *
+     * @param name What it was called then.
+     * @param diskBytes The size of its volumes.
+     */
+    record RepositoryItemView(String id, BackupType type, String name, long diskBytes, Instant savedAt) {
+        static RepositoryItemView of(StoredBackup backup) {
+            BackupType ofInstance = backup.getMachine() ? BackupType.VM : BackupType.CONTAINER;
+            return new RepositoryItemView(
+                    backup.getId(),
+                    BackupOwners.isOfProject(backup) ? BackupType.PROJECT : ofInstance,
+                    backup.getName(),
+                    backup.getDiskBytes(),
+                    Instant.ofEpochMilli(backup.getSavedMillis()));
+        }
+    }
+
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
         return List.of(
+                new ApiEndpoint(
+                        HttpRoute.of(RequestMethod.GET, RepositoryEndpoints.ONE + "/contents"),
+                        AccessLevel.VIEWER,
+                        ForwardingPolicy.ACTIVE,
+                        EndpointDoc.lists(
+                                TAG,
+                                "Lists the backups of projects and instances in a repository, newest first.",
+                                RepositoryItemView.class),
+                        call -> list(
+                                call,
+                                backup -> BackupOwners.isOfInstance(backup) || BackupOwners.isOfProject(backup),
+                                RepositoryItemView::of)),
                 new ApiEndpoint(
                         HttpRoute.of(RequestMethod.GET, ALL),
                         AccessLevel.VIEWER,
                         ForwardingPolicy.ACTIVE,
                         EndpointDoc.lists(
-                                TAG, "Lists the backups in a repository, newest first.", InstanceBackupView.class),
-                        this::list),
+                                TAG,
+                                "Lists the backups of instances in a repository, newest first.",
+                                InstanceBackupView.class),
+                        call -> list(call, BackupOwners::isOfInstance, InstanceBackupView::of)),
                 new ApiEndpoint(
                         HttpRoute.of(RequestMethod.GET, ONE),
                         AccessLevel.VIEWER,
@@ -107,7 +147,7 @@ public record InstanceBackupEndpoints(
                                 "Returns one backup. An instance's name stands for its newest backup.",
                                 InstanceBackupView.class),
                         call -> ApiResponse.json(InstanceBackupView.of(backup(call)))),
-                ArchiveEndpoints.starts(ALL, TAG, "Backs up instances now.", SaveInstancesRequest.class, this::save),
+                ArchiveEndpoints.starts(ALL, TAG, "Backs up now.", SaveInstancesRequest.class, this::save),
                 bodiless(
                         RequestMethod.POST,
                         RepositoryEndpoints.ONE + ":verify",
@@ -144,14 +184,15 @@ public record InstanceBackupEndpoints(
     }
 
     private BackupRepository repository(ApiCall call) {
-        return BackupRepository.of(executor.reader().local().find(GuestKinds.REPOSITORY, call.variable("repository")));
+        return BackupRepository.find(executor.reader().local(), call.variable("repository"));
     }
 
-    private ApiResponse list(ApiCall call) {
+    private <V extends Record> ApiResponse list(
+            ApiCall call, Predicate<StoredBackup> wanted, Function<StoredBackup, V> view) {
         Resources resources = executor.reader().local();
-        List<InstanceBackupView> all = repository(call).backups(resources, broker, seals).stream()
-                .filter(RepositoryArchives::isOfInstance)
-                .map(InstanceBackupView::of)
+        List<V> all = repository(call).backups(resources, broker, seals).stream()
+                .filter(wanted)
+                .map(view)
                 .toList();
         return ApiResponse.json(new ResourceList<>(
                 ListHandler.select(call, all), resources.view().revision()));
@@ -161,8 +202,7 @@ public record InstanceBackupEndpoints(
         String wanted = call.variable("backup");
         return repository(call).backups(executor.reader().local(), broker, seals).stream()
                 .filter(each -> each.getId().equals(wanted)
-                        || (RepositoryArchives.isOfInstance(each)
-                                && each.getName().equalsIgnoreCase(wanted)))
+                        || (BackupOwners.isOfInstance(each) && each.getName().equalsIgnoreCase(wanted)))
                 .findFirst()
                 .orElseThrow(() -> CommandPreconditions.conflict(
                         "no_backup", "There is no backup of or with the id '%s'.".formatted(wanted)));
@@ -188,30 +228,14 @@ public record InstanceBackupEndpoints(
             ApiCall call, RepositoryJob.Action action, List<String> instances, Optional<String> backup) {
         String name = repository(call).name();
         var parameters = new RepositoryJob.Parameters(name, instances, backup, false);
+        // The repository must not be removed meanwhile.
         return executor.accept(
                 call,
                 new CheckedOperation(
                         "start", new StartOperation(ids.id(), action.type, name, parameters), (resources, builder) -> {
-                            // Only a check leaves all data where a running restore expects it.
-                            requireIdle(
-                                    resources,
-                                    name,
-                                    type -> action != RepositoryJob.Action.VERIFY
-                                            || !type.equals(RepositoryJob.RESTORE));
-                            builder.expectUnchanged(Key.specPrefix(CoreKinds.OPERATION));
+                            var found = resources.find(GuestKinds.REPOSITORY, name);
+                            builder.expect(found.key().specRow(), found.revision());
                         }));
-    }
-
-    /** Refuses while an operation of these types uses a repository. */
-    static void requireIdle(Resources resources, String name, Predicate<String> types) {
-        BackupRepository.of(resources.find(GuestKinds.REPOSITORY, name))
-                .unfinished(resources, types)
-                .ifPresent(operation -> {
-                    throw CommandPreconditions.conflict(
-                            "repository_busy",
-                            "Repository '%s' is busy. Try again later.".formatted(name)
-                                    + " Wait, or run 'covey operation cancel %s'.".formatted(operation.name()));
-                });
     }
 
     private ApiResponse restore(ApiCall call) {

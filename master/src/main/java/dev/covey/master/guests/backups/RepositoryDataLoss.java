@@ -55,7 +55,7 @@ public final class RepositoryDataLoss {
     private static boolean mayHaveBackups(BackupRepository repository, Resources resources) {
         return !repository.spec().schedule().equals(RepositorySchedule.DEFAULT)
                 || repository
-                        .history(resources, each -> each.spec().type().equals(RepositoryJob.Action.SAVE.type))
+                        .history(resources, each -> each.spec().type().endsWith("-backup"))
                         .newest()
                         .isPresent();
     }

@@ -102,8 +102,8 @@ public record RepositoryEndpoints(
      *
      * @param everyHours 0 for on demand only.
      * @param verifyEveryHours Between checks, which read all data; 0 for on demand only.
-     * @param instances Names or ids; empty for all.
-     * @param keepLast Keeps so many of each instance's newest backups.
+     * @param instances Names or ids, with the projects that these belong to; empty for all instances and projects.
+     * @param keepLast Keeps so many of each instance's and each project's newest backups.
      * @param keepHourly Keeps the last backup of so many hours that have one.
      * @param keepDaily Keeps the last backup of so many days that have one.
      * @param keepWeekly Keeps the last backup of so many weeks that have one.
@@ -376,7 +376,14 @@ public record RepositoryEndpoints(
     }
 
     private static CommandPlan delete(Resource<RepositorySpec, NoStatus> repository, ResourceChange change) {
-        InstanceBackupEndpoints.requireIdle(change.resources(), repository.name(), _ -> true);
+        BackupRepository.of(repository)
+                .unfinished(change.resources(), _ -> true)
+                .ifPresent(operation -> {
+                    throw CommandPreconditions.conflict(
+                            "repository_busy",
+                            "Repository '%s' is busy. Wait, or run 'covey operation cancel %s'."
+                                    .formatted(repository.name(), operation.name()));
+                });
         change.builder().delete(repository);
         return change.plan("name " + repository.name());
     }

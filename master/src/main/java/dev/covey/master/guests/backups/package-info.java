@@ -1,6 +1,7 @@
 /**
- * Backups of instances: the repositories that hold them, their schedules, and the operations that save, verify and
- * delete them. A repository is the only record of its backups; workers read it.
+ * Backups of instances, and of what other products add as a {@code BackupSubject}: the repositories that hold them,
+ * their schedules, and the operations that save, verify and delete them. A repository is the only record of its
+ * backups; workers read it.
  */
 @NullMarked
 package dev.covey.master.guests.backups;

@@ -9,6 +9,7 @@ import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ProjectDefinition;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.blob.BlobStore;
+import dev.covey.wire.BackupOwners;
 import dev.covey.wire.v1.StoredBackup;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +70,7 @@ public record ProjectRequests(String operation, String project, BlobStore blobs,
     public Command restore(String original, List<StoredBackup> backups) {
         StoredBackup newest = backups.stream()
                 .filter(backup ->
-                        ProjectBundle.isBundle(backup) && backup.getName().equals(original))
+                        BackupOwners.isOfProject(backup) && backup.getName().equals(original))
                 .findFirst()
                 .orElseThrow();
         return start(ProjectRestoreJob.TYPE, context -> {

@@ -30,27 +30,22 @@ final class ApiCollectionsTest {
             Map.of(SELF + "/events", "Only Covey writes it.", "/v1/audit", "Only Covey writes it.");
 
     /** They are filtered and sorted, but have no revisions to page, watch or guard with. */
-    private static final Map<String, String> NOT_RESOURCES = Map.of(
-            SELF + "/backup-repositories/{repository}/backups",
-            "The repository knows them, and outlives the store.",
-            SELF + "/projects/{project}/backups",
-            "The repository knows them, and outlives the project.",
-            SELF + "/instance-failures",
-            "A log of the last day.",
-            SELF + "/users/{user}/devices",
-            "A user's devices are one bounded row.",
-            SELF + "/nodes/{node}/workloads",
-            "A summary of other resources.",
-            SELF + "/nodes/{node}/claims",
-            "Derived from other resources.",
-            SELF + "/trash/{entry}/matches",
-            "The answer to one question about the trash.",
-            SELF + "/pool-usage",
-            "Derived from the workers' reports.",
-            SELF + "/unreadable-rows",
-            "Faults that the active master has met.",
-            SELF + "/metrics",
-            "The active master holds them in memory.");
+    private static final Map<String, String> NOT_RESOURCES = Map.ofEntries(
+            Map.entry(
+                    SELF + "/backup-repositories/{repository}/backups",
+                    "The repository knows them, and outlives the store."),
+            Map.entry(
+                    SELF + "/backup-repositories/{repository}/contents",
+                    "The repository knows them, and outlives the store."),
+            Map.entry(SELF + "/projects/{project}/backups", "The repository knows them, and outlives the project."),
+            Map.entry(SELF + "/instance-failures", "A log of the last day."),
+            Map.entry(SELF + "/users/{user}/devices", "A user's devices are one bounded row."),
+            Map.entry(SELF + "/nodes/{node}/workloads", "A summary of other resources."),
+            Map.entry(SELF + "/nodes/{node}/claims", "Derived from other resources."),
+            Map.entry(SELF + "/trash/{entry}/matches", "The answer to one question about the trash."),
+            Map.entry(SELF + "/pool-usage", "Derived from the workers' reports."),
+            Map.entry(SELF + "/unreadable-rows", "Faults that the active master has met."),
+            Map.entry(SELF + "/metrics", "The active master holds them in memory."));
 
     /** Single documents that contain a short table. */
     private static final Map<String, String> DOCUMENTS = Map.ofEntries(

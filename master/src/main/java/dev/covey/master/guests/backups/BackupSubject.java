@@ -1,0 +1,36 @@
+package dev.covey.master.guests.backups;
+
+import dev.covey.model.Resource;
+import dev.covey.model.guests.InstanceStatus;
+import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.runtime.resource.Resources;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Something that has backups in a repository, such as an instance or a project. */
+public interface BackupSubject {
+
+    /** Finds what another product adds to the backups of a schedule. */
+    @FunctionalInterface
+    interface Finder {
+        /**
+         * Returns what is to be saved now.
+         *
+         * @param named the instances that the schedule is limited to; empty if it saves everything
+         */
+        List<BackupSubject> find(
+                Resources resources, Optional<List<Resource<WorkerInstanceSpec, InstanceStatus>>> named);
+    }
+
+    /** Returns what users call it, such as {@code project}. */
+    String noun();
+
+    String name();
+
+    /** Returns what the repository knows its backups by; see {@link dev.covey.wire.BackupOwners}. */
+    String owner();
+
+    /** Saves it, and returns the backup's id. Blocks. A resumed job calls this again. */
+    String save(BackupRun run) throws IOException, InterruptedException;
+}
