@@ -161,13 +161,21 @@ test("a project is backed up, and restored under another name", async ({
   expect(network.bodies("POST").at(-1)).toEqual({ repository: "nightly" });
 
   // A simulated master does not run the jobs that back up and restore projects.
-  const items = [{ id: "b1", project: "wiki", savedAt: "2026-01-02T03:04:05Z", volumeBytes: 1 }];
-  network.answer = async (path, init) =>
-    path.includes("projects/wiki/backups?") ? Response.json({ items }) : network.api(path, init);
   await page.goto("/projects?dialog=restore-project");
-  await page.getByLabel("Project in the backup").fill("blog");
-  await expect(dialogOf(page)).toContainText("The repository has no backup of this project.");
-  await page.getByLabel("Project in the backup").fill("wiki");
+  await expect(dialogOf(page)).toContainText("The repository has no backup of a project.");
+  const items = ["b2", "b1"].map((id) => ({
+    id,
+    type: "project",
+    name: "wiki",
+    savedAt: "2026-01-02T03:04:05Z",
+    diskBytes: 1,
+  }));
+  network.answer = async (path, init) =>
+    path.includes("nightly/contents") ? Response.json({ items }) : network.api(path, init);
+  await page.goto("/clusters/self/backups");
+  await expect(page.getByRole("row", { name: /^wiki Project/ })).toHaveCount(2);
+  await page.getByRole("button", { name: "Restore b1" }).click();
+  await expect(dialogOf(page)).toContainText("wiki, ");
   await page.getByLabel("New name").fill("copy");
   await button(page, "Restore").click();
   await expect(dialogOf(page)).toContainText("There is no backup of a project");

@@ -7,68 +7,60 @@ import { FormDialog } from "~/platform/forms/FormDialog";
 import { useLocalForm } from "~/platform/forms/useForm";
 import type { Closes } from "~/platform/kinds/kind";
 import { useOperation } from "~/platform/operations/useOperation";
+import { Notice } from "~/platform/ui/Notice";
 import { SelectField } from "~/platform/ui/SelectField";
 import { binary } from "~/platform/util/bytes";
 import { exact } from "~/platform/util/time";
-import { useSettled } from "~/platform/util/useSettled";
 import { nameError } from "./project";
 import { useRepositoryField } from "./useRepositoryField";
 
-const SETTLED_MILLIS = 400;
+const NONE = "The repository has no backup of a project.";
 
-/** Creates a project from a backup. The API lists backups only by the name of their project. */
-export default function RestoreProject({ onClose }: Closes) {
-  const { repository, reason, field } = useRepositoryField();
-  const form = useLocalForm({ from: "", name: "" });
-  const { from, name } = form.values;
-  const settled = useSettled(from, SETTLED_MILLIS);
+/** Creates a project from a backup. An `id` of the form `BACKUP/REPOSITORY` preselects one. */
+export default function RestoreProject({ id, onClose }: Closes & { id: string }) {
+  const [, preselected, where] = /^([^/]+)\/(.+)$/.exec(id) ?? [];
+  const { repository, reason, field } = useRepositoryField(where);
+  const form = useLocalForm({ name: "" });
   const listed = useQuery({
-    queryKey: ["project-backups", repository, from],
+    queryKey: ["project-backups", repository],
     queryFn: ({ signal }) =>
-      call(apiPath("projects/{project}/backups", from), { query: { repository }, signal }),
-    enabled: repository !== "" && settled === from && nameError(from) === undefined,
+      call(apiPath("backup-repositories/{repository}/contents", repository), { signal }),
+    enabled: repository !== "",
     gcTime: 0,
     retry: false,
   });
-  const backups = listed.data?.items ?? [];
-  const [chosen, choose] = useState("");
-  const backup = (backups.find(({ id }) => id === chosen) ?? backups[0])?.id;
+  const backups = listed.data?.items.filter(({ type }) => type === "project") ?? [];
+  const [chosen, choose] = useState(preselected);
+  const backup = backups.find((each) => each.id === chosen) ?? backups[0];
   const action = useOperation((_: object, requestId) =>
-    call(apiPath("projects/{project}:restore", name || from), {
+    call(apiPath("projects/{project}:restore", form.values.name || (backup?.name ?? "")), {
       method: "POST",
-      body: { backup, repository },
+      body: { backup: backup?.id, repository },
       requestId,
     }),
   );
-  const none =
-    listed.data?.items.length === 0 ? "The repository has no backup of this project." : undefined;
   return (
     <FormDialog
       title="Restore a project"
       description="Creates a new project from a backup. Nothing is overwritten."
       submit="Restore"
       scope="guests"
-      reason={reason ?? (backup === undefined ? "Name a project that has a backup." : undefined)}
+      reason={reason ?? (backup === undefined ? "There is no backup to restore." : undefined)}
       form={form}
       action={action}
       onClose={onClose}
     >
-      <form.Text
-        name="from"
-        label="Project in the backup"
-        placeholder="shop"
-        hint="The project need not exist any longer."
-        error={listed.isError ? asProblem(listed.error).detail : none}
-      />
       {field}
+      {listed.isError ? <Notice tone="bad">{asProblem(listed.error).detail}</Notice> : null}
+      {listed.isSuccess && backup === undefined ? <Notice tone="info">{NONE}</Notice> : null}
       {backup === undefined ? null : (
         <SelectField
           label="Backup"
-          value={backup}
-          choices={backups.map(({ id, savedAt, volumeBytes }) => ({
-            value: id,
-            label: exact(savedAt),
-            hint: `${binary(volumeBytes)} of volumes`,
+          value={backup.id}
+          choices={backups.map((each) => ({
+            value: each.id,
+            label: `${each.name}, ${exact(each.savedAt)}`,
+            hint: `${binary(each.diskBytes)} of volumes`,
           }))}
           onChange={choose}
         />
@@ -77,7 +69,7 @@ export default function RestoreProject({ onClose }: Closes) {
         name="name"
         label="New name"
         optional
-        placeholder={from}
+        placeholder={backup?.name ?? ""}
         validate={(text) => (text === "" ? undefined : nameError(text))}
       />
     </FormDialog>

@@ -10,13 +10,13 @@ import { Skeleton } from "~/platform/ui/Skeleton";
 const NONE = "There is no backup repository.";
 
 /** Lets the user choose a backup repository. Without a repository, `reason` says why. */
-export function useRepositoryField(): {
+export function useRepositoryField(initial?: string): {
   repository: string;
   reason: string | undefined;
   field: ReactNode;
 } {
   const { items, error } = useList(apiPath("backup-repositories"));
-  const [chosen, choose] = useState<string>();
+  const [chosen, choose] = useState(initial);
   const repository = chosen ?? items?.[0]?.name ?? "";
   if (items === undefined) {
     const reason = error ? asProblem(error).detail : "Loading the repositories…";

@@ -30,11 +30,15 @@ export default function BackupsPage() {
     </Button>
   );
   return (
-    <Page title="Backups" text="Encrypted copies of containers and virtual machines." actions={add}>
+    <Page
+      title="Backups"
+      text="Encrypted copies of projects, containers and virtual machines."
+      actions={add}
+    >
       {items?.length === 0 ? (
         <Empty title="No repository yet" icon={<Archive size={18} />} action={add}>
-          A repository is a directory or bucket for backups of instances. The cluster's own backups
-          are <Link to="/settings/cluster#backups">in the settings</Link>.
+          A repository is a directory or bucket for backups of projects and instances. The cluster's
+          own backups are <Link to="/settings/cluster#backups">in the settings</Link>.
         </Empty>
       ) : null}
       {items === undefined && !error ? <Skeleton rows={3} /> : null}

@@ -3,11 +3,12 @@ import { useEffect, useState } from "react";
 import { Link } from "react-router";
 import { sender } from "~/platform/api/client";
 import { SELF, apiPath } from "~/platform/api/paths";
-import type { InstanceBackup, Repository } from "~/platform/api/types/instance";
+import type { Repository, RepositoryItem } from "~/platform/api/types/instance";
 import type { Operation } from "~/platform/api/types/work";
 import { useWriteReason } from "~/platform/session/useWriteReason";
 import { FormDialog } from "~/platform/forms/FormDialog";
 import { useAction } from "~/platform/forms/useAction";
+import { useDialog } from "~/platform/navigation/useDialog";
 import { useOperation } from "~/platform/operations/useOperation";
 import { CopyDialog } from "~/guests/instances/CopyDialog";
 import styles from "~/guests/instances/Guests.module.css";
@@ -24,13 +25,15 @@ import { ScheduleRepository } from "./ScheduleRepository";
 import { useBackupList } from "./useBackupList";
 
 const COLUMNS = [
-  "Instance",
+  "Name",
   "Type",
   "Saved",
   "Volumes",
   "Backup",
   { name: "Actions", hidden: true },
 ] as const;
+
+const TYPES = { project: "Project", container: "Container", vm: "Virtual machine" };
 
 interface Props {
   repository: Repository;
@@ -97,7 +100,7 @@ export function RepositoryCard(props: Props) {
 
 function scheduleText({ schedule, nextAt }: Repository): string {
   const { everyHours, verifyEveryHours, instances } = schedule;
-  const who = instances.length === 0 ? "all instances" : instances.join(", ");
+  const who = instances.length === 0 ? "all projects and instances" : instances.join(", ");
   const when = everyHours === 0 ? "on demand" : `every ${everyHours} h`;
   const checks = verifyEveryHours === 0 ? "" : ` Verifies all data every ${verifyEveryHours} h.`;
   return `Backs up ${who} ${when}${nextAt ? `, next at ${exact(nextAt)}` : ""}.${checks}`;
@@ -122,10 +125,11 @@ function Start<B>(props: {
 
 function Backups({ repository }: { repository: string }) {
   const { items, error } = useBackupList(
-    apiPath("backup-repositories/{repository}/backups", repository),
+    apiPath("backup-repositories/{repository}/contents", repository),
   );
-  const [restoring, restore] = useState<InstanceBackup>();
-  const [deleting, remove] = useState<InstanceBackup>();
+  const { show } = useDialog();
+  const [restoring, restore] = useState<RepositoryItem>();
+  const [deleting, remove] = useState<RepositoryItem>();
   const reason = useWriteReason("guests");
   return (
     <>
@@ -136,8 +140,8 @@ function Backups({ repository }: { repository: string }) {
             <tbody>
               {all.map((backup) => (
                 <tr key={backup.id}>
-                  <td className={t["name"]}>{backup.instanceName}</td>
-                  <td data-label="Type">{backup.vm ? "Virtual machine" : "Container"}</td>
+                  <td className={t["name"]}>{backup.name}</td>
+                  <td data-label="Type">{TYPES[backup.type]}</td>
                   <td data-label="Saved">{exact(backup.savedAt)}</td>
                   <td data-label="Volumes">{binary(backup.diskBytes)}</td>
                   <td data-label="Backup">
@@ -148,7 +152,11 @@ function Backups({ repository }: { repository: string }) {
                       name={`Restore ${backup.id}`}
                       icon={<ArchiveRestore size={15} />}
                       reason={reason}
-                      onClick={() => restore(backup)}
+                      onClick={() =>
+                        backup.type === "project"
+                          ? show("restore-project", `${backup.id}/${repository}`)
+                          : restore(backup)
+                      }
                     />
                     <IconButton
                       name={`Delete ${backup.id}`}
@@ -165,10 +173,10 @@ function Backups({ repository }: { repository: string }) {
       </ListState>
       {restoring ? (
         <CopyDialog
-          title={`Restore ${restoring.instanceName}`}
+          title={`Restore ${restoring.name}`}
           description={`Creates a new instance from the backup of ${exact(restoring.savedAt)}.`}
           submit="Restore"
-          name={restoring.instanceName}
+          name={restoring.name}
           path={apiPath(
             "backup-repositories/{repository}/backups/{backup}:restore",
             repository,
@@ -185,7 +193,7 @@ function Backups({ repository }: { repository: string }) {
   );
 }
 
-function Delete(props: { repository: string; backup: InstanceBackup; onClose(): void }) {
+function Delete(props: { repository: string; backup: RepositoryItem; onClose(): void }) {
   const { backup, onClose } = props;
   const action = useOperation(
     sender(
@@ -203,7 +211,7 @@ function Delete(props: { repository: string; backup: InstanceBackup; onClose(): 
       onClose={onClose}
     >
       <p>
-        You can no longer restore {backup.instanceName} as of {exact(backup.savedAt)}.
+        You can no longer restore {backup.name} as of {exact(backup.savedAt)}.
       </p>
     </FormDialog>
   );

@@ -50,7 +50,7 @@ export function ScheduleRepository(props: {
       <form.Checks
         name="instances"
         label="Instances"
-        all="All, including new ones"
+        all="All instances and projects, including new ones"
         choices={[...names].map((value) => ({ value, label: value }))}
       />
     </FormDialog>

@@ -12,7 +12,7 @@ export function useBackupList<P extends PathFor<"GET", { items: unknown[] }>>(
   const { again } = list;
   const ended = useItems("operations").items.filter(
     ({ type, status }) =>
-      (type === "instance-backup" || type === "backup-delete") &&
+      ["instance-backup", "project-backup", "backup-delete"].includes(type) &&
       (status.state === "Succeeded" || status.state === "Failed"),
   ).length;
   const seen = useRef(ended);

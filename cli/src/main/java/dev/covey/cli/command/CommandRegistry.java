@@ -39,7 +39,7 @@ public final class CommandRegistry {
         groups.put(name, methods);
     }
 
-    /** Adds a subcommand with subcommands of its own, such as {@code backup repository}, to any area's group. */
+    /** Adds a subcommand, such as {@code backup repository}, to any area's group. */
     public void nest(String group, Supplier<Object> subcommand) {
         nested.computeIfAbsent(group, _ -> new ArrayList<>()).add(subcommand);
     }

@@ -25,6 +25,7 @@ public final class GuestCommandArea implements CommandArea {
         registry.hook("secret create", () -> new SecretWrites.Create());
         registry.hook("secret update", () -> new SecretWrites.Update());
         registry.hook("secret rotate", () -> new SecretWrites.Rotate());
+        registry.nest("backup", () -> new BackupListCommand());
         registry.nest("backup", () -> new RepositoryCommands());
         registry.nest("backup", () -> new InstanceBackupCommands(clock));
     }

@@ -76,7 +76,8 @@ public final class InstanceBackupCommands {
             @Parameters(
                             paramLabel = "INSTANCE",
                             arity = "0..*",
-                            description = "Instances to back up. Defaults to those of the schedule, or" + " all.")
+                            description =
+                                    "Instances to back up. Defaults to what the schedule saves, with its projects.")
                     @Nullable
                     List<String> instances) {
         ApiReply started = options.client()

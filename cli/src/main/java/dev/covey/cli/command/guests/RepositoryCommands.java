@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code covey backup repository} commands. */
-@Command(name = "repository", description = "Manages the places that hold backups of instances.")
+@Command(name = "repository", description = "Manages the places that hold backups of projects and instances.")
 public final class RepositoryCommands {
     static final String ALL = "backup-repositories";
 
@@ -32,7 +32,7 @@ public final class RepositoryCommands {
         @Option(
                 names = "--keep-last",
                 paramLabel = "N",
-                description = "Keep the N newest backups of each instance. Defaults to 3.")
+                description = "Keep the N newest backups of each instance and project. Defaults to 3.")
         @Nullable
         Integer last;
 
@@ -139,7 +139,7 @@ public final class RepositoryCommands {
     @Command(
             name = "schedule",
             description = {
-                "Sets which instances are backed up, how often, and which backups stay.",
+                "Sets what is backed up, how often, and which backups stay.",
                 "Omitted settings are unchanged."
             })
     void schedule(
@@ -164,7 +164,8 @@ public final class RepositoryCommands {
             @Option(
                             names = "--instance",
                             paramLabel = "INSTANCE",
-                            description = "Instance to back up. Defaults to all; --instance= returns to" + " that.")
+                            description =
+                                    "Instance to back up, with its project. Defaults to all instances and projects; --instance= returns to that.")
                     @Nullable
                     List<String> named) {
         List<String> instances = new NameArguments(options, "instances").split(named);

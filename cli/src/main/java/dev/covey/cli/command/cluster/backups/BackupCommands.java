@@ -9,10 +9,6 @@ import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.ConfirmOption;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.OperationFollower;
-import dev.covey.cli.output.CellFormatter;
-import dev.covey.cli.output.OutputPrinter;
-import dev.covey.cli.output.TableRow;
-import dev.covey.cli.output.TextTable;
 import java.time.Duration;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The {@code covey backup} commands. */
-@Command(name = "backup", description = "Backs up and restores the cluster and its instances.")
+@Command(name = "backup", description = "Backs up and restores the cluster, projects and instances.")
 public final class BackupCommands {
 
     private static final String ALL = "backups";
@@ -89,34 +85,5 @@ public final class BackupCommands {
                     String to) {
         ApiReply started = options.client().post(ApiRequests.of(ALL), new Api.StartBackupRequest().to(to));
         follow.await(options, started, clock);
-    }
-
-    @Command(name = "list", description = "Lists backups, newest first.")
-    void list(@Mixin GlobalOptions options) {
-        Api.Backups answer = Api.Backups.of(options.client().get(ApiRequests.of(ALL)));
-        OutputPrinter output = options.output();
-        TextTable<Api.Backups.Item> table = new TextTable<>(
-                Api.Backups.Item::of,
-                backup -> new TableRow()
-                        .time("SAVED", backup.savedAt())
-                        .bytes("SIZE", backup.bytesJson())
-                        .text("FILE", backup.name()));
-        output.list(answer, table, "There are no backups.");
-        if (output.isMachineReadable()) {
-            return;
-        }
-        output.note(schedule(answer));
-        String error = CellFormatter.text(answer.error());
-        if (!error.isEmpty()) {
-            throw new CliException(ExitCode.FAILED, error);
-        }
-    }
-
-    private static String schedule(Api.Backups answer) {
-        if (!answer.hasTo()) {
-            return "No destination is set. Set one with 'covey backup schedule --to ...'.";
-        }
-        String next = answer.hasNextAt() ? CellFormatter.time(answer.nextAt()) : "on demand";
-        return "Destination: %s. Next backup: %s.".formatted(CellFormatter.text(answer.to()), next);
     }
 }
