@@ -31,7 +31,7 @@ public final class BenchMain {
 
     /** Parts of benchmarks that can also run alone. */
     private static final List<String> PARTS =
-            List.of("failover/instance", "scale/workers", "scale/users", "scale/agents");
+            List.of("failover/instance", "scale/workers", "scale/users", "scale/agents", "volumes/backups");
 
     private BenchMain() {}
 
@@ -67,7 +67,7 @@ public final class BenchMain {
     private static String peerOf(String benchmark) {
         return switch (benchmark) {
             case "migration" -> "QEMU";
-            case "peers", "volumes" -> "peer";
+            case "peers", "volumes", "volumes/backups" -> "peer";
             case "protection" -> "unprotected";
             case "balancer" -> "HAProxy";
             case "vpn" -> "Xray";
@@ -110,7 +110,11 @@ public final class BenchMain {
             case "files" -> new ConfigFilesBench(report).run();
             case "import" -> ImportBench.run(report);
             case "migration" -> new MigrationBench(report).run();
-            case "volumes" -> new VolumeBench(report).run();
+            case "volumes" -> {
+                new VolumeBench(report).run();
+                new BackupBench(report).run();
+            }
+            case "volumes/backups" -> new BackupBench(report).run();
             case "protection" -> new ProtectionBench(report).run();
             case "containers" -> new ContainersBench(report).run();
             case "start" -> new StartBench(report).run();

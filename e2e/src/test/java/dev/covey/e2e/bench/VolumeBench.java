@@ -14,18 +14,18 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Measures what it costs to replicate, to back up and to move a container's volume on ext4. The volume is 8 GiB larger
- * than its data, and almost nothing changes in it.
+ * Measures what it costs to replicate and to move a container's volume on ext4. The volume is 8 GiB larger than its
+ * data, and almost nothing changes in it.
  */
 record VolumeBench(BenchReport report) {
-    private static final Duration BOUND = Duration.ofMinutes(30);
+    static final Duration BOUND = Duration.ofMinutes(30);
 
     /** Notes the time of each write, in seconds since the boot. */
-    private static final String WRITER = "trap exit TERM; while :; do echo >>/data/log;"
+    static final String WRITER = "trap exit TERM; while :; do echo >>/data/log;"
             + " read now _ </proc/uptime; echo $now >>/times; sleep 0.02; done";
 
     /** Overwrites 1,000 blocks of 8 KiB all over a file of 1 GiB. */
-    private static final String CHANGE = "for n in $(busybox seq 1000); do busybox dd if=/dev/urandom of=/data/0"
+    static final String CHANGE = "for n in $(busybox seq 1000); do busybox dd if=/dev/urandom of=/data/0"
             + " bs=8k count=1 seek=$((n * 131)) conv=notrunc 2>/dev/null; done; busybox sync /data/0";
 
     private static final double MIB = 1 << 20;
@@ -43,8 +43,6 @@ record VolumeBench(BenchReport report) {
                             .run("ssh-keygen -qt ed25519 -N '' -f /root/key && cat /root/key.pub")
                             .strip());
             lab.covey("pool create disk --driver directory --source /mnt --on one --on two");
-            lab.master.run("echo correct horse battery >/root/pass");
-            lab.covey("backup repository add far --to /mnt/backups --on two --passphrase-file /root/pass");
             (report.quick() ? List.of(1) : List.of(1, 10))
                     .forEach(gibibytes -> new Trial(report, lab, workers, gibibytes).run());
         });
@@ -84,7 +82,6 @@ record VolumeBench(BenchReport report) {
             replication();
             if (gibibytes == 1) {
                 syncedWrites();
-                backup();
             }
             move();
             lab.covey("instance delete %s --yes".formatted(name()));
@@ -130,16 +127,6 @@ record VolumeBench(BenchReport report) {
             publish("synced-writes", ratios[ratios.length / 2], "of the disk");
         }
 
-        /** The second backup to a repository on the other worker. */
-        private void backup() {
-            operate(lab, "backup instance save " + name());
-            lab.exec(name(), ": >/times");
-            long sent = bytesSent();
-            publish("backup", seconds(() -> operate(lab, "backup instance save " + name())), "s");
-            publish("backup-sent", (bytesSent() - sent) / MIB, "MiB");
-            publish("backup-writes-wait", longestGap(lab.exec(name(), "cat /times")), "s");
-        }
-
         private void move() {
             publish(
                     "stop-and-start",
@@ -170,14 +157,14 @@ record VolumeBench(BenchReport report) {
         }
     }
 
-    private static double seconds(Runnable work) {
+    static double seconds(Runnable work) {
         long start = System.nanoTime();
         work.run();
         return (System.nanoTime() - start) / 1e9;
     }
 
     /** Runs an operation that must succeed, and returns its status as text. */
-    private static String operate(GuestLab lab, String command) {
+    static String operate(GuestLab lab, String command) {
         String operation = lab.start(command);
         var status = await().atMost(BOUND)
                 .pollInterval(Duration.ofMillis(100))
@@ -190,7 +177,7 @@ record VolumeBench(BenchReport report) {
         return status.toString();
     }
 
-    private static double longestGap(String lines) {
+    static double longestGap(String lines) {
         double[] times = lines.lines().mapToDouble(Double::parseDouble).toArray();
         return IntStream.range(1, times.length)
                 .mapToDouble(index -> times[index] - times[index - 1])
