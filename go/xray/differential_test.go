@@ -15,6 +15,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"net/netip"
 	"os"
 	"slices"
 	"strings"
@@ -316,7 +317,10 @@ func (a app) call() error {
 
 // TestWhatOnlyCoveyPromises has the cases in which plain Xray leaks, or which its client cannot make.
 func TestWhatOnlyCoveyPromises(t *testing.T) {
-	special := []setup{{"VLESS", "exit for a list", 0}, {"Trojan", "blocking", 0}, {"Trojan", "limit", 1}}
+	special := []setup{
+		{"VLESS", "exit for a list", 0}, {"Trojan", "blocking", 0}, {"Trojan", "limit", 1},
+		{"Trojan", "no feature", 0},
+	}
 	l := startLab(t, special)
 	exit := sources["SOCKS exit"]
 	var all sync.WaitGroup
@@ -368,14 +372,24 @@ func TestWhatOnlyCoveyPromises(t *testing.T) {
 	}
 	for range 4 {
 		check("a limited download after a half-close", 2, func(a app) error {
-			conn := must(net.Dial("tcp", fmt.Sprint("127.0.0.1:", l.covey.inbounds[2]["port"])))
-			context.AfterFunc(a.ctx, func() { conn.Close() })
-			conn.Write(trojanLogin([]byte("\x01\x01\x0a\x01\x00\x01\x1f\x90\r\nGET 200000\n")))
-			conn.(*net.TCPConn).CloseWrite()
-			return expectContent(conn, workerAddress, 200_000)
+			return a.getAfterHalfClose(2, webServer, 200_000)
 		})
 	}
+	check("a request that waits for a slow server after a half-close", 3, func(a app) error {
+		return a.getAfterHalfClose(3, slowServer, 10)
+	})
 	all.Wait()
+}
+
+// getAfterHalfClose asks through one of the core's Trojan inbounds.
+func (a app) getAfterHalfClose(inbound int, address string, size int) error {
+	conn := must(net.Dial("tcp", fmt.Sprint("127.0.0.1:", a.covey.inbounds[inbound]["port"])))
+	context.AfterFunc(a.ctx, func() { conn.Close() })
+	to := netip.MustParseAddrPort(address)
+	request := binary.BigEndian.AppendUint16(append([]byte{1, 1}, to.Addr().AsSlice()...), to.Port())
+	conn.Write(trojanLogin(fmt.Appendf(request, "\r\nGET %d\n", size)))
+	conn.(*net.TCPConn).CloseWrite()
+	return expectContent(conn, workerAddress, size)
 }
 
 // await returns an empty reply once the app has ended.

@@ -78,9 +78,12 @@ func forward(ctx context.Context, link *transport.Link, handler outbound.Handler
 	in := session.InboundFromContext(ctx)
 	withoutSplice := *in
 	withoutSplice.CanSpliceCopy = spliceNever
+	request := newPausingReader(ctx, link.Reader)
+	defer request.end()
+	reply := &downlink{writer: link.Writer, gate: g, in: in, out: lastOutbound(ctx)}
 	handler.Dispatch(session.ContextWithInbound(ctx, &withoutSplice), &transport.Link{
-		Reader: &uplink{link.Reader.(buf.TimeoutReader), g},
-		Writer: limitedWriter{&downlink{link.Writer, g, in, lastOutbound(ctx)}, g.download},
+		Reader: &uplink{request, g},
+		Writer: limitedWriter{reply, g.download},
 	})
 }
 
@@ -118,11 +121,20 @@ type downlink struct {
 	gate   *gate
 	in     *session.Inbound
 	out    *session.Outbound
+	ended  atomic.Bool
 }
 
-func (d *downlink) Close() error { return common.Close(d.writer) }
+func (d *downlink) Close() error {
+	d.ended.Store(true)
+	return common.Close(d.writer)
+}
 
-func (d *downlink) Interrupt() { common.Interrupt(d.writer) }
+// Interrupt spares a complete reply, whose end may still wait in a pipe for a slow client.
+func (d *downlink) Interrupt() {
+	if !d.ended.Load() {
+		common.Interrupt(d.writer)
+	}
+}
 
 // WriteMultiBuffer writes the data. Once both sides have stopped framing and encrypting, it then
 // forwards what follows. The outbound's only reader is waiting in this call, so the order holds.

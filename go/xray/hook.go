@@ -40,6 +40,9 @@ func (d *checkedDispatcher) Dispatch(
 	link, err := d.DefaultDispatcher.Dispatch(ctx, to)
 	if user, found := userOf(ctx); found && err == nil {
 		link.Writer = limitedWriter{link.Writer, d.speeds.flow(ctx, user, up)}
+		if to.Network == net.Network_TCP { // XUDP needs the pipe itself
+			link.Reader = newPausingReader(ctx, link.Reader)
+		}
 	}
 	return link, err
 }

@@ -31,11 +31,14 @@ const (
 	speaksFirst  = "10.1.0.1:443"
 	greetsFirst  = "10.1.0.1:22"
 	tlsServer    = "10.1.0.2:443"
+	slowServer   = "10.1.0.3:8080" // webServer behind a link that stalls once
 	twoAddresses = "two.example:8080"
 	// The test's exits never get 192.168.0.0/16, and a worker's kernel refuses this address in it.
 	privatePeer = "192.168.1.5:3478"
 	peerCount   = 20
 	uploadBytes = 1_500_000
+	// Longer than the two periods of Xray's timer for a half-closed connection.
+	stall = 3500 * time.Millisecond
 )
 
 var (
@@ -143,6 +146,10 @@ func (n *testInternet) echo(address string) {
 func (n *testInternet) Dial(
 	ctx context.Context, from xnet.Address, to xnet.Destination, options *internet.SocketConfig,
 ) (net.Conn, error) {
+	if to.NetAddr() == slowServer {
+		conn, err := n.Dial(ctx, from, must(xnet.ParseDestination("tcp:"+webServer)), options)
+		return &stallingConn{Conn: conn}, err
+	}
 	hosts := []string{to.Address.String()}
 	if to.Address.Family().IsDomain() {
 		hosts = names[to.Address.Domain()]
@@ -163,6 +170,17 @@ func (n *testInternet) Dial(
 		}
 	}
 	return nil, syscall.ECONNREFUSED
+}
+
+// stallingConn takes its time for the first write.
+type stallingConn struct {
+	net.Conn
+	first sync.Once
+}
+
+func (c *stallingConn) Write(data []byte) (int, error) {
+	c.first.Do(func() { time.Sleep(stall) })
+	return c.Conn.Write(data)
 }
 
 type translatedSocket struct {

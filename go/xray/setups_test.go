@@ -16,8 +16,10 @@ import (
 	"net"
 	"net/netip"
 	"strings"
+	"syscall"
 	"testing"
 
+	"github.com/xtls/xray-core/common"
 	"github.com/xtls/xray-core/common/protocol/tls/cert"
 	"github.com/xtls/xray-core/core"
 	"github.com/xtls/xray-core/infra/conf/serial"
@@ -120,14 +122,19 @@ func startLab(t *testing.T, setups []setup) *lab {
 	return l
 }
 
-// port returns one that is free for TCP and UDP. Xray binds it with SO_REUSEPORT.
+// port returns one that is free for TCP and UDP. Xray binds it with SO_REUSEPORT, so a TCP socket
+// that does not listen can keep other processes off it until the test ends.
 func (l *lab) port() int {
+	const reusePort = 15 // Linux has SO_REUSEPORT, but the package syscall does not
 	for {
-		listener := must(net.Listen("tcp", ":0"))
-		l.reserved = append(l.reserved, listener)
-		if socket, err := net.ListenPacket("udp", listener.Addr().String()); err == nil {
+		holder := must(syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM|syscall.SOCK_CLOEXEC, 0))
+		l.t.Cleanup(func() { syscall.Close(holder) })
+		common.Must(syscall.Bind(holder, &syscall.SockaddrInet4{}))
+		common.Must(syscall.SetsockoptInt(holder, syscall.SOL_SOCKET, reusePort, 1))
+		port := must(syscall.Getsockname(holder)).(*syscall.SockaddrInet4).Port
+		if socket, err := net.ListenPacket("udp", fmt.Sprint(":", port)); err == nil {
 			l.reserved = append(l.reserved, socket)
-			return listener.Addr().(*net.TCPAddr).Port
+			return port
 		}
 	}
 }

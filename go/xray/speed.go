@@ -154,8 +154,7 @@ func (f *flow) next(data buf.MultiBuffer) (first, rest buf.MultiBuffer) {
 
 // limitedWriter writes at the speed of a flow.
 //
-// A limit must hold data back before Xray's pipes, where it only makes the sender look slow. Xray
-// drops what is still in a pipe a second after the sender has closed.
+// A limit holds data back before Xray's pipes, where it only makes the sender look slow.
 type limitedWriter struct {
 	writer buf.Writer
 	flow   *flow
@@ -192,35 +191,4 @@ func (r *limitedReader) ReadMultiBuffer() (first buf.MultiBuffer, err error) {
 		return first, nil
 	}
 	return first, r.err
-}
-
-// pause records that a speed limit holds data back. Xray's timers would take that for idleness,
-// and they allow a half-closed connection only one second. It is safe for concurrent use.
-type pause struct {
-	carrier *pause // of the login that carries this stream, if any
-	waiting atomic.Int32
-	latest  activity
-}
-
-type pauseKey struct{}
-
-func withPause(ctx context.Context) context.Context {
-	return context.WithValue(ctx, pauseKey{}, &pause{carrier: pauseOf(ctx)})
-}
-
-func pauseOf(ctx context.Context) *pause {
-	found, _ := ctx.Value(pauseKey{}).(*pause)
-	return found
-}
-
-func (p *pause) add(waiting int32) {
-	for ; p != nil; p = p.carrier {
-		p.latest.note()
-		p.waiting.Add(waiting)
-	}
-}
-
-func isPaused(ctx context.Context) bool {
-	p := pauseOf(ctx)
-	return p != nil && (p.waiting.Load() > 0 || p.latest.idle() < time.Second)
 }
