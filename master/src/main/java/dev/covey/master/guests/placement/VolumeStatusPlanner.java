@@ -338,9 +338,11 @@ public final class VolumeStatusPlanner {
         write(
                 volume.at(old.failedOverTo(node, volume.replicaCopy())),
                 Optional.of(new VolumeStatus.Failover(context.time(), dataFrom.get())));
+        boolean isLost = volume.resource().status().flatMap(VolumeStatus::writesEnded).isPresent();
         String text =
-                "Volume '%s' continues from its replica of %s. Later writes are on the lost worker, in the trash as '%s'."
-                        .formatted(volume.name(), dataFrom.get().truncatedTo(ChronoUnit.SECONDS), name);
+                "Volume '%s' continues from its replica of %s. %s, in the trash as '%s'."
+                        .formatted(volume.name(), dataFrom.get().truncatedTo(ChronoUnit.SECONDS),
+                         isLost ? "Later writes are on the lost worker" : "Its old disk is on the other worker", name);
         event(volume, EventSpec.Severity.WARNING, "volume_failover", text);
     }
 

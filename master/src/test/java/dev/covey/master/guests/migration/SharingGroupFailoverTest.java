@@ -1,5 +1,7 @@
 package dev.covey.master.guests.migration;
 
+import java.time.Instant;
+import dev.covey.master.guests.placement.PlacedVolume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.cluster.membership.ObservedNode;
@@ -120,6 +122,57 @@ final class SharingGroupFailoverTest extends SharingGroupFixture {
         assertThat(resources().stream(CoreKinds.TRASH).flatMap(entry -> TrashedGuestData.describe(entry, resources())))
                 .extracting(TrashView.TrashedDataView::bytes)
                 .containsExactly(GIBIBYTE / 2, GIBIBYTE / 2);
+    }
+
+    @Test
+    void containersThatCannotStartAfterTheirFailoverGoBackOnce() {
+        failOverAndReport(ReportedState.UNSTARTABLE);
+        assertThat(workers()).as("without a replica").containsExactly("c");
+
+        replicateBack(engine.clock.instant().minus(Duration.ofHours(1)));
+        assertThat(workers()).as("with an old replica").containsExactly("c");
+
+        replicateBack(engine.clock.instant());
+        assertThat(workers()).containsExactly("a");
+
+        report("a", ReportedState.UNSTARTABLE, ReportedState.UNSTARTABLE);
+        for (int i = 0; i < 3; i++) {
+            engine.pass(Duration.ofMinutes(25));
+            replicateBack(engine.clock.instant());
+            assertThat(workers()).containsExactly("a");
+        }
+    }
+
+    @Test
+    void aMemberThatRunsAfterTheFailoverKeepsTheOthersThere() {
+        failOverAndReport(ReportedState.ACTIVE);
+        replicateBack(engine.clock.instant());
+
+        assertThat(workers()).containsExactly("c");
+        assertThat(status("db").state()).isEqualTo(InstanceStatus.State.FAILED);
+    }
+
+    private void failOverAndReport(ReportedState app) {
+        createGroup("");
+        loseWorker();
+        lost.clear();
+        report("c", app, ReportedState.UNSTARTABLE);
+        engine.pass(Duration.ofMinutes(1));
+    }
+
+    private void report(String node, ReportedState app, ReportedState db) {
+        put(ObservedInstance.row("app"), new ObservedInstance(node, app, ""));
+        put(ObservedInstance.row("db"), new ObservedInstance(node, db, ""));
+    }
+
+    private void replicateBack(Instant dataFrom) {
+        for (String id : VOLUMES) {
+            PlacedVolume volume = PlacedVolume.find(resources(), id);
+            put(
+                    ObservedVolume.REPLICA_PREFIX + id,
+                    new ObservedVolume(volume.replicaNode().orElseThrow(), volume.replicaCopy(), 1, ReportedState.ACTIVE, "", false, Optional.of(dataFrom)));
+        }
+        engine.pass(Duration.ofMinutes(1));
     }
 
     @Test

@@ -69,6 +69,7 @@ public record InstanceRescheduler(
         boolean mayMove =
                 instance.spec().owner().isEmpty() && instance.spec().running() && !movesOnlyByMigration(instance);
         return (mayMove ? moved(instance, before, reportedStatus) : afterStartFailure(instance, before))
+                .or(() -> new FailedFailover(this, node).plan(instance, before, reportedStatus))
                 .orElse(reportedStatus);
     }
 
@@ -187,7 +188,7 @@ public record InstanceRescheduler(
                 || InstanceMigration.active(resources.view(), instance.id()).isPresent();
     }
 
-    private boolean neverStarted(String instance, String node) {
+    boolean neverStarted(String instance, String node) {
         return ObservedInstance.of(resources.view(), instance)
                 .filter(reportedStatus -> reportedStatus.node().equals(node) && reportedStatus.neverStarted())
                 .isPresent();

@@ -49,6 +49,16 @@ final class StartFailureTracker {
         return before != null && before.node().equals(node) ? before.since() : now;
     }
 
+    /** Returns for how long the instance has been failing on this node. */
+    long nanosFailing(String instance, String node, long now) {
+        return now - since(trials.get(instance), node, now);
+    }
+
+    /** Keeps an instance that still fails from trying its earlier workers again. */
+    void keepAvoiding(String instance, long now) {
+        Optional.ofNullable(failed.get(instance)).ifPresent(on -> on.replaceAll((_, _) -> now));
+    }
+
     /** Discards what was noted on a worker on which the instance may have started since. */
     void forget(String instance, String node) {
         trials.remove(instance);
