@@ -1,7 +1,5 @@
 package dev.covey.master.guests.migration;
 
-import java.time.Instant;
-import dev.covey.master.guests.placement.PlacedVolume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.cluster.membership.ObservedNode;
@@ -9,6 +7,7 @@ import dev.covey.master.guests.instances.AcceptFailover;
 import dev.covey.master.guests.instances.ProtectionView;
 import dev.covey.master.guests.instances.status.ObservedInstance;
 import dev.covey.master.guests.placement.ObservedVolume;
+import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.trash.TrashedGuestData;
 import dev.covey.master.platform.trash.TrashView;
 import dev.covey.model.ReportedState;
@@ -18,6 +17,7 @@ import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -170,7 +170,14 @@ final class SharingGroupFailoverTest extends SharingGroupFixture {
             PlacedVolume volume = PlacedVolume.find(resources(), id);
             put(
                     ObservedVolume.REPLICA_PREFIX + id,
-                    new ObservedVolume(volume.replicaNode().orElseThrow(), volume.replicaCopy(), 1, ReportedState.ACTIVE, "", false, Optional.of(dataFrom)));
+                    new ObservedVolume(
+                            volume.replicaNode().orElseThrow(),
+                            volume.replicaCopy(),
+                            1,
+                            ReportedState.ACTIVE,
+                            "",
+                            false,
+                            Optional.of(dataFrom)));
         }
         engine.pass(Duration.ofMinutes(1));
     }

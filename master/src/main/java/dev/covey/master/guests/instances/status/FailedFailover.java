@@ -5,13 +5,13 @@ import dev.covey.master.guests.placement.ObservedVolume;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.placement.SharingGroup;
 import dev.covey.master.guests.scheduler.ResourceRequirements;
+import dev.covey.model.Resource;
 import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.InstanceStatus.State;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.guests.storage.VolumeStatus;
-import dev.covey.model.guests.WorkerInstanceSpec;
-import dev.covey.model.Resource;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,8 @@ record FailedFailover(InstanceRescheduler rescheduler, String node) {
             Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before, InstanceStatus reported) {
         if (instance.spec().kind() != InstanceClass.SINGLETON
                 || !instance.spec().running()
-                || InstanceMigration.active(rescheduler.resources().view(), instance.id()).isPresent()
+                || InstanceMigration.active(rescheduler.resources().view(), instance.id())
+                        .isPresent()
                 || PlacedVolume.attachedTo(rescheduler.resources(), instance.spec()).stream()
                         .noneMatch(FailedFailover::hasFailedOver)) {
             return Optional.empty();
@@ -50,7 +51,8 @@ record FailedFailover(InstanceRescheduler rescheduler, String node) {
             return Optional.empty();
         }
         List<ResourceRequirements> needs = group.members().stream()
-                .map(member -> rescheduler.workers().needAfterLoss(member.spec()).failedOn(failures.of(member.id())))
+                .map(member ->
+                        rescheduler.workers().needAfterLoss(member.spec()).failedOn(failures.of(member.id())))
                 .toList();
         return rescheduler
                 .placer()
@@ -66,7 +68,9 @@ record FailedFailover(InstanceRescheduler rescheduler, String node) {
     }
 
     private static List<Resource<WorkerInstanceSpec, InstanceStatus>> running(SharingGroup group) {
-        return group.members().stream().filter(member -> member.spec().running()).toList();
+        return group.members().stream()
+                .filter(member -> member.spec().running())
+                .toList();
     }
 
     private boolean hasLostItsLease(Resource<WorkerInstanceSpec, InstanceStatus> member) {
@@ -85,7 +89,9 @@ record FailedFailover(InstanceRescheduler rescheduler, String node) {
         return group.volumes().stream()
                 .allMatch(volume -> volume.isShared()
                         || volume.replicaReport(rescheduler.resources().view())
-                                .filter(replica -> replica.dataFrom().filter(lastWrite::isBefore).isPresent())
+                                .filter(replica -> replica.dataFrom()
+                                        .filter(lastWrite::isBefore)
+                                        .isPresent())
                                 .filter(replica -> hasAllSnapshots(replica, volume))
                                 .isPresent());
     }
