@@ -27,7 +27,7 @@ final class VolatileDisk {
         // That would also hold the old file's space, which fills the machine's disk within an hour of reboots.
         List<String> copy =
                 List.of("sh", "-c", "cp --sparse=always $0 $0.new && truncate -s 0 $0 && mv $0.new $0", image);
-        ShellRunner.run(Duration.ofMinutes(1), copy).orThrow(copy);
+        ShellRunner.run(Duration.ofMinutes(5), copy).orThrow(copy);
         ShellRunner.must("mount", "-o", OPTIONS, image, mountPoint);
         mounted = true;
     }
