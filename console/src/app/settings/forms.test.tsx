@@ -26,7 +26,15 @@ test("a changed backup schedule keeps the saved secrets", async ({
   await dialogOf(page).getByRole("button", { name: "Save" }).click();
   await expect(page.getByText("The backup schedule is saved")).toBeVisible();
   expect(network.bodies("PATCH")).toEqual([
-    { ...bucket, region: "us-east-1", everyHours: 0, keep: 30 },
+    {
+      ...bucket,
+      region: "us-east-1",
+      everyHours: 0,
+      at: "",
+      keep: 30,
+      savesData: true,
+      excluded: [],
+    },
   ]);
 });
 

@@ -17,20 +17,23 @@ export function BackupSchedule(props: {
   const { saved } = props;
   const form = useForm(
     "UpdateBackupScheduleRequest",
-    { ...saved, everyHours: saved?.everyHours ?? 24, keep: saved?.keep ?? 7 },
+    saved?.to === undefined ? { everyHours: 1, keep: 7, savesData: true } : saved,
     { repeated: "" },
   );
-  const action = useAction(sender("PATCH", apiPath("backups")), () => {
+  const send = sender("PATCH", apiPath("backups"));
+  // The form leaves an empty field out, which would keep the saved time.
+  const sendAll: typeof send = (body, requestId) => send({ at: "", ...body }, requestId);
+  const action = useAction(sendAll, () => {
     showToast("The backup schedule is saved");
     props.onSaved();
     props.onClose();
   });
-  const { to, passphrase, repeated } = form.values;
+  const { to, savesData, passphrase, repeated } = form.values;
   const kept = saved?.to === undefined ? "" : " Leave it empty to keep the saved one.";
   return (
     <FormDialog
       title="Backup schedule"
-      description="Each backup is one encrypted file with the whole cluster."
+      description="One destination and one passphrase are enough to bring the whole cluster back."
       submit="Save"
       form={form}
       action={action}
@@ -41,8 +44,11 @@ export function BackupSchedule(props: {
       {to.startsWith("s3://") ? <BucketFields keyHint={kept.trim()} /> : null}
       <FieldRow>
         <form.Text name="everyHours" label="Hours between backups" help />
-        <form.Text name="keep" label="Backups to keep" />
+        <form.Text name="at" label="Time of day" placeholder="03:30" optional />
       </FieldRow>
+      <form.Text name="keep" label="Backups to keep" help />
+      <form.Switch name="savesData" label="Save projects, instances, volumes and images" />
+      {savesData ? <form.Text name="excluded" label="Leave out" optional help /> : null}
       <form.Text
         name="passphrase"
         label="Passphrase"

@@ -41,10 +41,10 @@ export function Backups() {
   const unset = shown?.to === undefined ? UNSET : undefined;
   const running = made.some((o) => o.status.state === "Running");
   return (
-    <Card id="backups">
+    <Card id="backups" aria-label="Backups of the cluster">
       <CardHead
-        title="Backups"
-        text="The whole cluster in one encrypted file."
+        title="Backups of the cluster"
+        text="Everything that is needed to rebuild it on empty servers."
         action={
           <div className={styles["buttons"]}>
             <Button reason={reason} onClick={() => setEditing(true)}>
@@ -98,6 +98,7 @@ function Saved(props: { shown: Shown }) {
         <Fact name="Destination">
           <code>{to}</code>
         </Fact>
+        <Fact name="Saves">{selection(props.shown)}</Fact>
         <Fact name="Last successful">
           <When at={lastGoodAt} otherwise="None yet" />
         </Fact>
@@ -110,6 +111,11 @@ function Saved(props: { shown: Shown }) {
       </Facts>
     </>
   );
+}
+
+function selection({ savesData, excluded }: Shown): string {
+  if (!savesData) return "Only the cluster's records";
+  return excluded.length === 0 ? "Everything" : `Everything except ${excluded.join(", ")}`;
 }
 
 export function When(props: { at: string | undefined; otherwise?: string }) {

@@ -16,7 +16,10 @@ test("instances are backed up, and a deleted one is restored", async ({
   await cluster.advance(1000);
   await cluster.api("DELETE", "instances/builder?destroyData=true");
   await enter(PAGE);
-  await page.getByRole("button", { name: "Back up now" }).click();
+  await page
+    .getByRole("region", { name: "nightly" })
+    .getByRole("button", { name: "Back up now" })
+    .click();
   await page.getByRole("button", { name: "Done" }).click();
   await expect(page.getByRole("row", { name: /^database/ })).toHaveCount(2);
   await page
@@ -32,15 +35,16 @@ test("instances are backed up, and a deleted one is restored", async ({
 test("a repository is scheduled, removed and added", async ({ page, enter, cluster }) => {
   await cluster.api("POST", "backup-repositories", NIGHTLY);
   await enter(PAGE);
-  await page.getByRole("button", { name: "Schedule…" }).click();
+  const card = page.getByRole("region", { name: "nightly" });
+  await card.getByRole("button", { name: "Schedule…" }).click();
   await page.getByLabel("Hours between backups").fill("6");
   await page.getByLabel("Hours between verifications").fill("168");
   await page.getByRole("button", { name: "Save" }).click();
   await expect(page.getByText(/every 6 h.* Verifies all data every 168 h/)).toBeVisible();
   await page.getByRole("button", { name: "Remove…" }).click();
   await page.getByRole("button", { name: "Remove repository" }).click();
-  await expect(page.getByText("No repository yet")).toBeVisible();
-  await page.getByRole("button", { name: "Add repository" }).first().click();
+  await expect(card).toBeHidden();
+  await page.getByRole("button", { name: "Add repository" }).click();
   await page.getByLabel("Name").fill("local");
   await page.getByLabel("Place").fill("/mnt/backups");
   await page.getByLabel("Passphrase").fill("correct horse");

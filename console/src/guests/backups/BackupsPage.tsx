@@ -1,13 +1,13 @@
-import { Archive, Plus } from "lucide-react";
+import { Plus } from "lucide-react";
 import { useState } from "react";
-import { Link } from "react-router";
+import { Backups } from "~/cluster/backups/Backups";
 import { SELF, apiPath } from "~/platform/api/paths";
 import { asProblem } from "~/platform/api/problem";
 import type { Repository } from "~/platform/api/types/instance";
 import { useWriteReason } from "~/platform/session/useWriteReason";
 import { itemPage } from "~/platform/kinds/kindPages";
 import { Button } from "~/platform/ui/Button";
-import { Empty } from "~/platform/ui/Empty";
+
 import { Notice } from "~/platform/ui/Notice";
 import { Page } from "~/platform/ui/Page";
 import { Skeleton } from "~/platform/ui/Skeleton";
@@ -19,28 +19,17 @@ export default function BackupsPage() {
   const { items, error, again } = useBackupList(apiPath("backup-repositories"));
   const [adding, setAdding] = useState(false);
   const reason = useWriteReason();
-  const add = (
-    <Button
-      look="primary"
-      icon={<Plus size={15} />}
-      reason={reason}
-      onClick={() => setAdding(true)}
-    >
-      Add repository
-    </Button>
-  );
   return (
     <Page
       title="Backups"
-      text="Encrypted copies of projects, containers and virtual machines."
-      actions={add}
+      text="Encrypted copies of the cluster, its projects, containers and virtual machines."
+      actions={
+        <Button icon={<Plus size={15} />} reason={reason} onClick={() => setAdding(true)}>
+          Add repository
+        </Button>
+      }
     >
-      {items?.length === 0 ? (
-        <Empty title="No repository yet" icon={<Archive size={18} />} action={add}>
-          A repository is a directory or bucket for backups of projects and instances. The cluster's
-          own backups are <Link to="/settings/cluster#backups">in the settings</Link>.
-        </Empty>
-      ) : null}
+      <Backups />
       {items === undefined && !error ? <Skeleton rows={3} /> : null}
       {error ? <Notice tone="bad">{asProblem(error).detail}</Notice> : null}
       {items?.map((each) => (

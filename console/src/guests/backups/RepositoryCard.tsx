@@ -33,7 +33,15 @@ const COLUMNS = [
   { name: "Actions", hidden: true },
 ] as const;
 
-const TYPES = { project: "Project", container: "Container", vm: "Virtual machine" };
+const TYPES = {
+  project: "Project",
+  container: "Container",
+  vm: "Virtual machine",
+  volume: "Volume",
+};
+const NO_RESTORE = "A detached volume comes back with its cluster, or with restic.";
+
+const ACTIVE_MASTER = "active-master";
 
 interface Props {
   repository: Repository;
@@ -53,7 +61,10 @@ export function RepositoryCard(props: Props) {
         text={
           <>
             <code>{to}</code>
-            {nodeName ? ` on ${nodeName}` : ""}. {scheduleText(props.repository)}
+            {nodeName
+              ? ` on ${nodeName === ACTIVE_MASTER ? "the active master" : nodeName}`
+              : ""}.{" "}
+            {scheduleText(props.repository)}
           </>
         }
       />
@@ -151,7 +162,7 @@ function Backups({ repository }: { repository: string }) {
                     <IconButton
                       name={`Restore ${backup.id}`}
                       icon={<ArchiveRestore size={15} />}
-                      reason={reason}
+                      reason={backup.type === "volume" ? NO_RESTORE : reason}
                       onClick={() =>
                         backup.type === "project"
                           ? show("restore-project", `${backup.id}/${repository}`)

@@ -182,7 +182,10 @@ export interface BackupFileRequest {
 export interface Backups {
   to?: string;
   everyHours?: number;
+  at?: string;
   keep?: number;
+  savesData: boolean;
+  excluded: string[];
   endpoint?: string;
   region?: string;
   lastGoodAt?: string;
@@ -2813,7 +2816,7 @@ export interface Repository {
 
 export interface RepositoryItem {
   id: string;
-  type: "project" | "container" | "vm";
+  type: "project" | "container" | "vm" | "volume";
   name: string;
   diskBytes: number;
   savedAt: string;
@@ -3435,7 +3438,10 @@ export interface UpdateAdminRequest {
 export interface UpdateBackupScheduleRequest {
   to?: string | null;
   everyHours?: number | null;
+  at?: string | null;
   keep?: number | null;
+  savesData?: boolean | null;
+  excluded?: string[] | null;
   passphrase?: string | null;
   endpoint?: string | null;
   region?: string | null;
@@ -7756,11 +7762,23 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       maximum: 336,
       description: "0 for on demand only.",
     },
+    "at": {
+      type: "string",
+      description: "A time of day at which a backup begins, such as 03:30, in the cluster's time zone; empty for any.",
+    },
     "keep": {
       type: "integer",
       minimum: 1,
       maximum: 1000,
-      description: "How many backups are retained.",
+      description: "How many of the newest backups of the cluster's records stay, and for how many days the last one.",
+    },
+    "savesData": {
+      type: "boolean",
+      description: "Whether projects, instances, volumes and images are saved too. Default: true.",
+    },
+    "excluded": {
+      type: "array",
+      description: "Names of projects, instances, detached volumes and images that are not saved.",
     },
     "passphrase": {"type":"string","description":"Encrypts the backups; a restore needs it."},
     "endpoint": {

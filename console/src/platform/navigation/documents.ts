@@ -4,7 +4,7 @@ export const DOCUMENT = /docs\/[a-z0-9/-]+\.md(#[a-z0-9-]+)?/;
 /** The guide of each page, by the first part of its path within a cluster. */
 const GUIDES = new Map([
   ["", "docs/servers.md"],
-  ["backups", "docs/guest-backups.md"],
+  ["backups", "docs/backups.md"],
   ["elastic", "docs/elastic.md"],
   ["files", "docs/configuration-files.md"],
   ["firewall", "docs/firewall.md"],

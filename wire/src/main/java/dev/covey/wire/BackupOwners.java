@@ -1,18 +1,34 @@
 package dev.covey.wire;
 
 import dev.covey.wire.v1.StoredBackup;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Names whose backup a {@link StoredBackup} is. An instance's backups have its id as their owner. A project's backup
- * also has parts, whose owner is derived from the project's. These names are stored in repositories.
+ * also has parts, whose owner is derived from the project's. So has the list of the cluster's images. These names are
+ * stored in repositories.
  */
 public final class BackupOwners {
     private static final String PREFIX = "covey:";
     private static final String PROJECT = PREFIX + "project:";
     private static final String PART = PREFIX + "part:";
 
+    private static final String VOLUME = PREFIX + "volume:";
+
+    /** The owner of the lists of images. Each image is a part. */
+    public static final String IMAGES = PREFIX + "images";
+
     private BackupOwners() {}
+
+    /** Returns the owner of the backups of the volume with this id, which is in no instance and no project. */
+    public static String ofVolume(String volume) {
+        return VOLUME + volume;
+    }
+
+    public static boolean isOfVolume(StoredBackup backup) {
+        return backup.getInstance().startsWith(VOLUME);
+    }
 
     /** Returns the owner of the backups of the project with this id. */
     public static String ofProject(String project) {
@@ -21,6 +37,9 @@ public final class BackupOwners {
 
     /** Returns the owner of the parts of an owner's backups; empty if they have none. */
     public static Optional<String> ofParts(String owner) {
+        if (owner.equals(IMAGES)) {
+            return Optional.of(PART + "images");
+        }
         return owner.startsWith(PROJECT) ? Optional.of(PART + owner.substring(PROJECT.length())) : Optional.empty();
     }
 
@@ -39,6 +58,7 @@ public final class BackupOwners {
 
     /** Returns whether a backup cannot be restored without a part. */
     public static boolean needs(StoredBackup backup, StoredBackup part) {
-        return part.getId().startsWith(backup.getId() + "-") || part.getId().equals(backup.getNeeds());
+        return part.getId().startsWith(backup.getId() + "-")
+                || List.of(backup.getNeeds().split("\\+")).contains(part.getId());
     }
 }

@@ -2,6 +2,7 @@ package dev.covey.cli.apply;
 
 import dev.covey.cli.api.Api;
 import dev.covey.cli.output.CellFormatter;
+import dev.covey.model.guests.storage.RepositorySpec;
 import dev.covey.model.guests.storage.VolumeMount;
 import java.util.ArrayList;
 import java.util.List;
@@ -305,7 +306,9 @@ final class DeclaredKind implements Comparable<DeclaredKind> {
      * Returns whether Covey has made this resource for another one. It is not exported or pruned, but can be declared.
      */
     boolean isAutomatic(JsonNode view) {
-        return word.equals("volume") && Api.Volume.of(view).automatic();
+        return (word.equals("volume") && Api.Volume.of(view).automatic())
+                || (word.equals("repository")
+                        && Api.Repository.of(view).nodeName().equals(RepositorySpec.ACTIVE_MASTER));
     }
 
     private static Optional<String> when(boolean condition, String reason) {

@@ -67,7 +67,7 @@ final class MembershipSteps {
     private static void restore(StepContext step) {
         ChaosCluster cluster = step.cluster;
         LabHost active = cluster.resolve("active");
-        active.run(PASSPHRASE + cluster.machines.command("backup schedule --to /root/backups --every 0h"));
+        active.run(PASSPHRASE + cluster.machines.command("backup schedule --to /root/backups --every 0h --no-data"));
         active.run(ChaosCluster.BOUND, cluster.machines.command("backup save") + " && sync -f /");
         LabHost old = cluster.resolve("singleton");
         step.record(StepKind.PARTITION, old);

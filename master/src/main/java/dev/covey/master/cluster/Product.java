@@ -1,6 +1,7 @@
 package dev.covey.master.cluster;
 
 import dev.covey.master.cluster.addresses.ServiceNames;
+import dev.covey.master.cluster.backups.DataBackup;
 import dev.covey.master.cluster.firewall.rules.FirewallSource;
 import dev.covey.master.cluster.monitoring.MetricsSource;
 import dev.covey.master.cluster.watch.WatchRule;
@@ -29,6 +30,11 @@ public interface Product {
     /** Returns the jobs that carry out its operations. */
     default List<OperationJob> jobs(JobDependencies dependencies) {
         return List.of();
+    }
+
+    /** Returns what adds its data to the backups of the cluster, if it has data outside the store. */
+    default Optional<DataBackup> dataBackup(JobDependencies dependencies) {
+        return Optional.empty();
     }
 
     /** Returns its answers to operations on nodes and on the cluster. */

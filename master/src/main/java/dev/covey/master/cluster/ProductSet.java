@@ -1,6 +1,7 @@
 package dev.covey.master.cluster;
 
 import dev.covey.master.cluster.addresses.ServiceNames;
+import dev.covey.master.cluster.backups.DataBackup;
 import dev.covey.master.cluster.certificates.NodeCertificateIssuer;
 import dev.covey.master.cluster.firewall.rules.FirewallSource;
 import dev.covey.master.cluster.workloads.NodeWorkloads;
@@ -44,6 +45,11 @@ public record ProductSet(List<Product> products) {
         return products.stream()
                 .flatMap(product -> product.jobs(dependencies).stream())
                 .toList();
+    }
+
+    /** Returns what adds the data of all products to the backups of the cluster. */
+    public List<DataBackup> dataBackups(JobDependencies dependencies) {
+        return ask(product -> product.dataBackup(dependencies));
     }
 
     /** Adds the rows of all products to the first transaction of a new epoch. */

@@ -5,6 +5,7 @@ import dev.covey.master.cluster.DispatchBuilder;
 import dev.covey.master.cluster.JobDependencies;
 import dev.covey.master.cluster.Product;
 import dev.covey.master.cluster.TermBuilder;
+import dev.covey.master.cluster.backups.DataBackup;
 import dev.covey.master.cluster.firewall.rules.FirewallSource;
 import dev.covey.master.cluster.monitoring.MetricsSource;
 import dev.covey.master.cluster.watch.WatchRule;
@@ -14,7 +15,10 @@ import dev.covey.master.guests.archives.InstanceCopyJob;
 import dev.covey.master.guests.archives.VolumeUploadEndpoints;
 import dev.covey.master.guests.backups.BackupServices;
 import dev.covey.master.guests.backups.BackupSubject;
+import dev.covey.master.guests.backups.GuestDataBackup;
 import dev.covey.master.guests.backups.InstanceBackupEndpoints;
+import dev.covey.master.guests.backups.LostDataJob;
+import dev.covey.master.guests.backups.LostDataRestores;
 import dev.covey.master.guests.backups.RepositoryDataLoss;
 import dev.covey.master.guests.backups.RepositoryEndpoints;
 import dev.covey.master.guests.backups.RepositoryJob;
@@ -145,6 +149,7 @@ public record GuestProduct(List<SecretConsumer> secretConsumers, List<BackupSubj
                 new OperationScheduler(new UnreadArchives()),
                 new FailureHistoryController(),
                 new NetworkController(),
+                new OperationScheduler(new LostDataRestores()),
                 new OperationScheduler(new ScheduledRepositoryJobs()));
         term.onNodeHeard((engine, _) -> engine.requeue(InstancesController.NAME, InstancesController.ALL));
     }
@@ -180,7 +185,13 @@ public record GuestProduct(List<SecretConsumer> secretConsumers, List<BackupSubj
         Stream.of(VolumeAction.values()).forEach(action -> all.add(new VolumeJob(action, jobs.broker(), jobs.steps())));
         all.addAll(InstanceCopyJob.all(images, jobs.seals(), jobs.tasks()));
         all.addAll(RepositoryJob.all(BackupServices.of(jobs), backupSubjects));
+        all.add(new LostDataJob(BackupServices.of(jobs)));
         return all;
+    }
+
+    @Override
+    public Optional<DataBackup> dataBackup(JobDependencies jobs) {
+        return Optional.of(new GuestDataBackup(BackupServices.of(jobs), backupSubjects));
     }
 
     @Override

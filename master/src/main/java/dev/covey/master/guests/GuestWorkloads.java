@@ -3,6 +3,7 @@ package dev.covey.master.guests;
 import dev.covey.master.cluster.workloads.NamedResources;
 import dev.covey.master.cluster.workloads.ProductWorkloads;
 import dev.covey.master.cluster.workloads.WorkloadKind;
+import dev.covey.master.guests.backups.BackupCoverage;
 import dev.covey.master.guests.backups.RepositoryWorkload;
 import dev.covey.master.guests.instances.InstanceWorkload;
 import dev.covey.master.guests.instances.status.OwnDiskSearch;
@@ -167,6 +168,11 @@ record GuestWorkloads() implements ProductWorkloads {
     @Override
     public List<NamedResources> exposedBy(Resources resources, Resource<NodeSpec, NodeStatus> node) {
         return new GuestExposure(resources, node).all();
+    }
+
+    @Override
+    public List<String> warnings(Resources resources) {
+        return new BackupCoverage(resources).warning().stream().toList();
     }
 
     @Override

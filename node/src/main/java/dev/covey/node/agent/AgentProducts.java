@@ -88,6 +88,7 @@ final class AgentProducts implements AutoCloseable {
     private final Map<Known, AgentProduct> started = new ConcurrentSkipListMap<>();
     private volatile List<String> purposes;
     private List<String> savedPurposes;
+    private Map<TaskCase, NodeTask> repositoryTasks = Map.of();
     private boolean closed;
 
     /** Starts nothing yet. A worker that has never been told its purposes has all of them. */
@@ -153,8 +154,22 @@ final class AgentProducts implements AutoCloseable {
                 .filter(product -> product.requests.contains(type))
                 .findFirst()
                 .map(product -> (request, reply) -> Objects.requireNonNull(
-                                running(product).tasks().get(type))
+                                tasksFor(product, type).get(type))
                         .run(request, reply));
+    }
+
+    private Map<TaskCase, NodeTask> tasksFor(Known product, TaskCase type) throws IOException {
+        boolean ofRepository = type == TaskCase.ARCHIVE || type == TaskCase.REPOSITORY;
+        return ofRepository && !started.containsKey(product) && !isNeeded(product)
+                ? repositoryTasks()
+                : running(product).tasks();
+    }
+
+    private synchronized Map<TaskCase, NodeTask> repositoryTasks() {
+        if (repositoryTasks.isEmpty()) {
+            repositoryTasks = GuestComponent.repositoryTasks(core.node());
+        }
+        return repositoryTasks;
     }
 
     private AgentProduct running(Known product) throws IOException {

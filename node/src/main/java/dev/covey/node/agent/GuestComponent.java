@@ -234,6 +234,13 @@ public final class GuestComponent implements AgentProduct {
         return tasks;
     }
 
+    /** Returns the tasks with which a master opens the cluster's repository, without starting any engine. */
+    static Map<NodeRequest.TaskCase, NodeTask> repositoryTasks(NodeContext context) {
+        Path archives = context.directory().agent().resolve("archives");
+        return new ArchiveTasks(Optional.empty(), archives, HostPrograms.system(), context.tasks(), context.clock())
+                .all();
+    }
+
     /** Returns the tasks for the masters' requests about instances and volumes. */
     private Map<NodeRequest.TaskCase, NodeTask> createTasks() {
         InstanceOperations containers = engines.docker().operations(context.tasks());
@@ -249,9 +256,7 @@ public final class GuestComponent implements AgentProduct {
                         context.directory().agent().resolve("images"))
                 .all());
         all.putAll(new ArchiveTasks(
-                        desired,
-                        engines.volumes(),
-                        engines.docker(),
+                        Optional.of(new ArchiveTasks.LocalGuests(desired, engines.volumes(), engines.docker())),
                         archives,
                         programs,
                         context.tasks(),

@@ -1,14 +1,17 @@
 package dev.covey.node.command;
 
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.cluster.backups.BucketOptions;
 import dev.covey.cli.command.cluster.backups.PassphraseOption;
+import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.master.cluster.backups.BackupArchive;
 import dev.covey.master.cluster.backups.S3Credentials;
 import dev.covey.master.cluster.firewall.StoredFirewall;
+import dev.covey.master.guests.backups.DataRestorePlan;
 import dev.covey.model.cluster.BackupSchedule;
 import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.node.bootstrap.NodePlan;
@@ -17,12 +20,17 @@ import dev.covey.node.directory.NodeFile;
 import dev.covey.node.recovery.BackupRestorer;
 import dev.covey.node.recovery.CopiedDirectory;
 import dev.covey.node.recovery.FetchedBackup;
+import dev.covey.node.recovery.RestoringMachine;
+import dev.covey.pki.seal.SecretSealer;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.time.Clock;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +43,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "restore",
         description = {
-            "Restores a cluster from a backup on an empty machine.",
+            "Restores a cluster with its data on an empty machine.",
             "This machine replaces the master that wrote the backup. The old masters are excluded" + " permanently."
         })
 final class RestoreCommand implements Runnable {
@@ -71,6 +79,21 @@ final class RestoreCommand implements Runnable {
     @Option(names = "--force", description = "Restore even if the cluster still runs on its old masters.")
     boolean force;
 
+    @Option(names = "--plan", description = "Only show which data comes from the backup.")
+    boolean planOnly;
+
+    @Option(
+            names = "--wait-for",
+            paramLabel = "NODE",
+            description = "Wait for this worker and its data, even if it does not answer now.")
+    List<String> awaited = new ArrayList<>();
+
+    @Option(
+            names = "--lost",
+            paramLabel = "NODE",
+            description = "Take this worker's data from the backup, even if its address answers.")
+    List<String> lost = new ArrayList<>();
+
     private final Clock clock = Clock.system();
 
     @Override
@@ -80,7 +103,10 @@ final class RestoreCommand implements Runnable {
         if (!directory.isRetired()) {
             directory.checkEmpty();
         }
-        NodeFile node = restore(directory);
+        restore(directory).ifPresent(node -> start(directory, node));
+    }
+
+    private void start(DataDirectory directory, NodeFile node) {
         if (service) {
             connection.output().note(NodeRunner.serve(directory, false));
             ready(directory, node);
@@ -89,7 +115,33 @@ final class RestoreCommand implements Runnable {
         }
     }
 
-    private NodeFile restoreArchive(DataDirectory directory, BackupArchive archive) {
+    /** Shows what becomes of the data, and returns the rows that carry that out. */
+    private BackupRestorer.FirstRows planData(BackupArchive archive, String destination) {
+        var machine = new RestoringMachine(access(), awaited, lost, clock);
+        var plan = new DataRestorePlan(
+                new Resources(new KeySpaceView(archive.state())),
+                archive.origin().node(),
+                destination,
+                machine);
+        OutputPrinter output = connection.output();
+        plan.describe().forEach(line -> output.note(CellFormatter.text(line)));
+        if (!plan.hasData()) {
+            output.note("The backup has only the cluster's records.");
+        } else if (HostPrograms.system().find("restic").isEmpty()) {
+            output.note("The data waits until this machine has restic. Run 'apt install restic'.");
+        } else {
+            output.note("'covey operations' will show the progress. What does not fit waits for more servers.");
+        }
+        var sealer = new SecretSealer(archive.keys().sealKeys(), IdGenerator.secure()::secret);
+        return (restored, builder, now) -> plan.write(restored, builder, now, row -> machine.bucket(sealer, row));
+    }
+
+    /** Returns nothing if only the plan was asked for. */
+    private Optional<NodeFile> restoreArchive(
+            DataDirectory directory, BackupArchive archive, BackupRestorer.FirstRows more) {
+        if (planOnly) {
+            return Optional.empty();
+        }
         OutputPrinter output = connection.output();
         BackupRestorer restorer = new BackupRestorer(directory, clock, IdGenerator.secure());
         NodePlan plan = options.plan(BackupRestorer.formerAddress(archive));
@@ -102,7 +154,7 @@ final class RestoreCommand implements Runnable {
                                 .formatted(master));
             });
         }
-        NodeFile node = restorer.restore(archive, plan);
+        NodeFile node = restorer.restore(archive, plan, more);
         output.note("Cluster '%s' restored to its state at %s. This machine is its node '%s', at %s."
                 .formatted(
                         node.clusterName(),
@@ -116,7 +168,7 @@ final class RestoreCommand implements Runnable {
             output.note("The backup's firewall rules apply to this machine at once. Keep this session"
                     + " open and try a new login. If it fails, run 'covey firewall stop'.");
         }
-        return node;
+        return Optional.of(node);
     }
 
     private void ready(DataDirectory directory, NodeFile node) {
@@ -125,19 +177,25 @@ final class RestoreCommand implements Runnable {
     }
 
     /** A method of its own, so that the backup is not in memory beside the running node's copy of the data. */
-    private NodeFile restore(DataDirectory directory) {
+    private Optional<NodeFile> restore(DataDirectory directory) {
         OutputPrinter output = connection.output();
         if (from.isEmpty() == (copy == null)) {
             throw new CliException(ExitCode.USAGE, "Give either a PLACE or --from-dir.");
         }
         if (copy != null) {
             output.note("Reading " + copy);
-            return restoreArchive(directory, new CopiedDirectory(new DataDirectory(copy)).read());
+            return restoreArchive(
+                    directory, new CopiedDirectory(new DataDirectory(copy)).read(), BackupRestorer.FirstRows.NONE);
         }
         String secret = passphrase.need();
         try (FetchedBackup fetched = FetchedBackup.of(from, access(), directory.root(), clock)) {
             output.note("Reading " + fetched.name());
-            return restoreArchive(directory, BackupArchive.read(fetched.file(), secret));
+            BackupArchive archive = BackupArchive.read(fetched.file(), secret);
+            // The directory of a deleted cluster still has its images and disks.
+            return restoreArchive(
+                    directory,
+                    archive,
+                    directory.isRetired() ? BackupRestorer.FirstRows.NONE : planData(archive, fetched.destination()));
         }
     }
 

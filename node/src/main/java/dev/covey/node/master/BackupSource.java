@@ -3,6 +3,7 @@ package dev.covey.node.master;
 import dev.covey.master.cluster.backups.BackupArchive;
 import dev.covey.master.cluster.backups.BackupJob;
 import dev.covey.master.cluster.backups.BackupTargetResolver;
+import dev.covey.master.cluster.backups.DataBackup;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.node.context.NodeContext;
 import dev.covey.node.context.NodeKeyStore;
@@ -12,6 +13,7 @@ import dev.covey.runtime.keyspace.DiskRows;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.store.EtcdStore;
 import java.time.InstantSource;
+import java.util.List;
 
 /**
  * Supplies a master's keys and database contents to backups.
@@ -20,13 +22,15 @@ import java.time.InstantSource;
  */
 record BackupSource(NodeContext context, EtcdStore store, InstantSource time) {
 
-    BackupJob job(StoreSealer seals) {
-        return new BackupJob(new BackupJob.Dependencies(
-                this::contents,
-                context.directory().root(),
-                new BackupTargetResolver(context.clock()),
-                seals,
-                context.ids()::secret));
+    BackupJob job(StoreSealer seals, List<DataBackup> data) {
+        return new BackupJob(
+                new BackupJob.Dependencies(
+                        this::contents,
+                        context.directory().root(),
+                        new BackupTargetResolver(context.clock()),
+                        seals,
+                        context.ids()::secret),
+                data);
     }
 
     /** Returns a snapshot with at least everything committed so far. */

@@ -230,8 +230,7 @@ public final class MasterComponent implements MemberComponent {
         var joinCommand = new JoinCommandFormatter(
                 keys.chosen()::authorities, this::serverPin, context.node().nodeId());
         NodeWorkloads workloads = products.workloads(metrics);
-        List<OperationJob> jobs = new ArrayList<>(coreJobs(new LocalApiClient(context, token), steps, workloads));
-        jobs.addAll(products.jobs(new JobDependencies(
+        var dependencies = new JobDependencies(
                 steps,
                 broker,
                 keys,
@@ -241,7 +240,9 @@ public final class MasterComponent implements MemberComponent {
                 workloads,
                 context.clock(),
                 time::now,
-                context.tasks())));
+                context.tasks());
+        List<OperationJob> jobs = new ArrayList<>(coreJobs(new LocalApiClient(context, token), dependencies));
+        jobs.addAll(products.jobs(dependencies));
         return new MasterContext(
                 context.node().nodeId(),
                 new MasterContext.Storage(store, cache, store.quorum()),
@@ -255,9 +256,11 @@ public final class MasterComponent implements MemberComponent {
                 products);
     }
 
-    private List<OperationJob> coreJobs(LocalApiClient own, JobCommandRunner steps, NodeWorkloads workloads) {
+    private List<OperationJob> coreJobs(LocalApiClient own, JobDependencies dependencies) {
+        JobCommandRunner steps = dependencies.steps();
+        NodeWorkloads workloads = dependencies.workloads();
         EtcdStore store = component.store();
-        BackupJob backups = new BackupSource(context, store, time::now).job(keys);
+        BackupJob backups = new BackupSource(context, store, time::now).job(keys, products.dataBackups(dependencies));
         return List.of(
                 provisioning.job(store, new JoinStringIssuer(own)),
                 new RemoteBootstrapJob(provisioning.installer(), new BootstrappedClusterLinker(own)),

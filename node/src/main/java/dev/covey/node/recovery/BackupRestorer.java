@@ -33,6 +33,7 @@ import dev.covey.runtime.store.PreparedTransaction;
 import dev.covey.runtime.store.StoreIncarnation;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.store.OfflineStore;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -48,8 +49,18 @@ import java.util.stream.IntStream;
  */
 public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGenerator ids) {
 
+    /** Adds rows to the first state of a restored cluster. */
+    @FunctionalInterface
+    public interface FirstRows {
+        /** Adds none. */
+        FirstRows NONE = (_, _, _) -> {};
+
+        /** Is given the state so far, and the cluster's time. */
+        void add(Resources restored, TransactionBuilder builder, Instant now);
+    }
+
     /** Restores the backup; undoes its work on failure. A deleted cluster's directory is reused. */
-    public NodeFile restore(BackupArchive archive, NodePlan plan) {
+    public NodeFile restore(BackupArchive archive, NodePlan plan, FirstRows more) {
         StoreView view = new KeySpaceView(archive.state());
         new StoreCapacity(plan.name(), Runtime.getRuntime().maxMemory())
                 .tooSmallFor(view)
@@ -67,7 +78,7 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
                     .require(CoreKinds.NODE, archive.origin().node());
             NodeFile node = node(archive, old, plan);
             P256Key key = identity(archive);
-            KeySpace state = state(archive, node, key.pin());
+            KeySpace state = state(archive, node, key.pin(), more);
             new OfflineStore(
                             InstallDirectory.etcd(),
                             node.nodeId(),
@@ -149,7 +160,7 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
         return key;
     }
 
-    private KeySpace state(BackupArchive archive, NodeFile node, String keyPin) {
+    private KeySpace state(BackupArchive archive, NodeFile node, String keyPin, FirstRows more) {
         RecoveryRecord recovery = recovery(archive, node);
         String source = "the backup of %s on '%s'"
                 .formatted(archive.origin().savedAt().truncatedTo(ChronoUnit.SECONDS), node.name());
@@ -172,6 +183,7 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
                 .withTrafficQuota(was.trafficQuota());
         TransactionBuilder builder = new TransactionBuilder(current.view()).update(old, spec);
         underWay(current).forEach(builder::delete);
+        more.add(current, builder, recovery.at());
         return first.apply(PreparedTransaction.writes(first, builder.changes()));
     }
 

@@ -21,9 +21,10 @@ import java.util.Optional;
  * A local backup file to restore from. A download from a bucket stays encrypted and is deleted on close.
  *
  * @param name the display name
+ * @param destination the directory or the bucket's prefix that has it
  * @param fetched whether the file is a temporary download
  */
-public record FetchedBackup(Path file, String name, boolean fetched) implements AutoCloseable {
+public record FetchedBackup(Path file, String name, String destination, boolean fetched) implements AutoCloseable {
     private static final Duration CLOCK_TOLERANCE = Duration.ofHours(1);
 
     /**
@@ -42,10 +43,11 @@ public record FetchedBackup(Path file, String name, boolean fetched) implements 
                 throw failed(from, "there is none");
             }
             if (!Files.isDirectory(path)) {
-                return new FetchedBackup(path, from, false);
+                return new FetchedBackup(
+                        path, from, String.valueOf(path.normalize().getParent()), false);
             }
             String name = newest(new BackupTargetResolver(clock).at(path.toString(), access), from, clock.instant());
-            return new FetchedBackup(path.resolve(name), name, false);
+            return new FetchedBackup(path.resolve(name), name, path.normalize().toString(), false);
         } catch (IOException e) {
             throw failed(from, String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
@@ -59,12 +61,13 @@ public record FetchedBackup(Path file, String name, boolean fetched) implements 
         int slash = from.lastIndexOf('/');
         String last = from.substring(slash + 1);
         boolean one = ArchiveName.parse(last).isPresent();
-        BackupTarget target = new BackupTargetResolver(clock).at(one ? from.substring(0, slash) : from, access);
+        String destination = one ? from.substring(0, slash) : from;
+        BackupTarget target = new BackupTargetResolver(clock).at(destination, access);
         String name = one ? last : newest(target, from, clock.instant());
         Path file = Files.createTempFile(existingAncestor(near), ".covey-", ".backup");
         try {
             target.get(name, file);
-            return new FetchedBackup(file, name, true);
+            return new FetchedBackup(file, name, destination, true);
         } catch (IOException | InterruptedException | RuntimeException e) {
             Files.deleteIfExists(file);
             throw e;

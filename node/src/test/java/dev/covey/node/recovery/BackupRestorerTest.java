@@ -90,7 +90,7 @@ class BackupRestorerTest {
         Path file = Files.createFile(disk.resolve("backup"));
         archive().write(file, "a long passphrase", IDS::secret);
         BackupArchive archive = BackupArchive.read(file, "a long passphrase");
-        NodeFile node = into(directory).restore(archive, PLAN);
+        NodeFile node = into(directory).restore(archive, PLAN, BackupRestorer.FirstRows.NONE);
         assertThat(node.nodeId()).isEqualTo("m3");
         assertThat(directory.node()).hasValue(node);
         OfflineStore.Contents survivor = RecoveryFixture.offline().read(directory.store());
@@ -121,7 +121,7 @@ class BackupRestorerTest {
     void aSlowClockDoesNotDateTheRestoreBeforeItsData() {
         DataDirectory directory = new DataDirectory(disk.resolve("data"));
         new BackupRestorer(directory, InstantSource.fixed(RecoveryFixture.LAST_WRITE.minusSeconds(60)), IDS)
-                .restore(archive(), PLAN);
+                .restore(archive(), PLAN, BackupRestorer.FirstRows.NONE);
         assertThat(RecoveryRecord.all(new KeySpaceView(
                         RecoveryFixture.offline().read(directory.store()).keys())))
                 .extracting(RecoveryRecord::at)
@@ -131,12 +131,12 @@ class BackupRestorerTest {
     @Test
     void aRestoreStartsANewEpochWithoutOtherMastersJoinStringsOrSessions() {
         DataDirectory directory = new DataDirectory(disk.resolve("data"));
-        into(directory).restore(archive(), PLAN);
+        into(directory).restore(archive(), PLAN, BackupRestorer.FirstRows.NONE);
         KeySpaceView view = new KeySpaceView(
                 RecoveryFixture.offline().read(directory.store()).keys());
         Resources resources = new Resources(view);
         DataDirectory again = new DataDirectory(disk.resolve("again"));
-        into(again).restore(archive(), PLAN);
+        into(again).restore(archive(), PLAN, BackupRestorer.FirstRows.NONE);
         assertThat(view.incarnation())
                 .isGreaterThan(1)
                 .as("the same backup, restored twice")
@@ -161,7 +161,7 @@ class BackupRestorerTest {
         DataDirectory directory = new DataDirectory(disk.resolve("data"));
         Files.createDirectories(directory.root());
         Path other = Files.writeString(directory.root().resolve("other"), "precious");
-        assertThatThrownBy(() -> into(directory).restore(archive(), PLAN))
+        assertThatThrownBy(() -> into(directory).restore(archive(), PLAN, BackupRestorer.FirstRows.NONE))
                 .isInstanceOf(ProblemException.class)
                 .hasMessageContaining("there are files in it");
         assertThat(other).hasContent("precious");

@@ -1,8 +1,10 @@
 package dev.covey.runtime.blob;
 
 import dev.covey.model.disk.DurableFiles;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -26,6 +28,7 @@ import java.util.stream.Stream;
 public final class BlobStore {
 
     private static final String PART = ".part";
+    private static final int CHUNK_BYTES = 1 << 20;
 
     private final Path directory;
     private final Map<String, Part> parts = new HashMap<>();
@@ -80,6 +83,20 @@ public final class BlobStore {
             finish(digest);
         }
         return length;
+    }
+
+    /** Appends a complete blob from a stream, of which it reads exactly {@code total} bytes. */
+    public void append(String digest, long total, InputStream content) throws IOException {
+        for (long offset = 0; offset < total; offset += CHUNK_BYTES) {
+            byte[] chunk = new byte[(int) Math.min(CHUNK_BYTES, total - offset)];
+            new DataInputStream(content).readFully(chunk);
+            var _ = append(digest, total, offset, ByteBuffer.wrap(chunk));
+        }
+    }
+
+    /** Writes a complete blob to a stream. */
+    public void copyTo(String digest, OutputStream out) throws IOException {
+        Files.copy(find(digest).orElseThrow(() -> new IOException("the active master lacks a file of an image")), out);
     }
 
     private long write(String digest, Part part, ByteBuffer news) throws IOException {

@@ -11,6 +11,7 @@ import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.requests.NodeReplyStream;
 import dev.covey.agent.platform.requests.NodeTask;
 import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.ArchiveReply;
@@ -36,6 +37,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
@@ -47,22 +49,22 @@ import org.slf4j.LoggerFactory;
 /**
  * Handles the masters' requests to copy archives of instances and to maintain backup repositories.
  *
+ * @param guests absent on a master that runs none, and only opens repositories
  * @param directory holds temporary files and restic's cache
  */
 public record ArchiveTasks(
-        DesiredState desired,
-        VolumeStore volumes,
-        DockerEngine containers,
-        Path directory,
-        HostPrograms programs,
-        TaskRunner tasks,
-        Clock clock) {
+        Optional<LocalGuests> guests, Path directory, HostPrograms programs, TaskRunner tasks, Clock clock) {
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveTasks.class);
 
     /** For the requests that an API call waits for. */
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(16);
 
     private static final Duration VOLUME_TIMEOUT = Duration.ofMinutes(2);
+
+    private static final long ROOM_CHECK_BYTES = 8 << 20;
+
+    /** The instances and volumes of a worker. */
+    public record LocalGuests(DesiredState desired, VolumeStore volumes, DockerEngine containers) {}
 
     /** Deletes what an earlier agent left, and returns the tasks by the type of request. */
     public Map<NodeRequest.TaskCase, NodeTask> all() {
@@ -71,8 +73,13 @@ public record ArchiveTasks(
         } catch (IOException e) {
             LOG.warn("cannot delete the temporary files of backups: {}", e.toString());
         }
-        var instances = new InstanceArchives(
-                desired, volumes, containers, new BackupChains(volumes, clock), directory.resolve("indexes"), tasks);
+        Optional<InstanceArchives> instances = guests.map(local -> new InstanceArchives(
+                local.desired(),
+                local.volumes(),
+                local.containers(),
+                new BackupChains(local.volumes(), clock),
+                directory.resolve("indexes"),
+                tasks));
         return Map.of(
                 NodeRequest.TaskCase.ARCHIVE,
                 (request, reply) -> copy(request.getArchive(), instances, reply),
@@ -117,7 +124,7 @@ public record ArchiveTasks(
         reply.send(NodeReply.newBuilder().setArchive(message));
     }
 
-    private int copy(ArchiveRequest what, InstanceArchives instances, NodeReplyStream reply)
+    private int copy(ArchiveRequest what, Optional<InstanceArchives> instances, NodeReplyStream reply)
             throws IOException, InstanceException {
         reply.begun();
         try (ArchiveWorkspace work = workspace(reply::isDisconnected);
@@ -143,7 +150,7 @@ public record ArchiveTasks(
             throws IOException {
         ResticRepository repository = repository(sink.getRepository(), work);
         StoredBackup backup = sink.getBackup();
-        BufferedInputStream received = new BufferedInputStream(input);
+        BufferedInputStream received = new BufferedInputStream(sparingOwnDisk(input, sink.getRepository()));
         try {
             if (BackupLayers.hasChanges(received)) {
                 return ArchiveReply.newBuilder().setAddedBytes(repository.save(backup, new BackupLayers(received)));
@@ -157,6 +164,33 @@ public record ArchiveTasks(
             LOG.info("cannot read the last backup of {}: {}", backup.getName(), e.getMessage());
             return ArchiveReply.newBuilder().setBaseUnreadable(true);
         }
+    }
+
+    /** Ends a backup to the node's own disk well before its database or its guests run out of room. */
+    private InputStream sparingOwnDisk(InputStream input, RepositoryAccess repository) throws IOException {
+        String location = repository.getLocation();
+        if (!location.startsWith("/")
+                || !Files.exists(Path.of(location))
+                || !Files.getFileStore(Path.of(location)).equals(Files.getFileStore(directory))) {
+            return input;
+        }
+        long margin = DiskReserve.bytes(directory.toFile().getTotalSpace());
+        AtomicLong unchecked = new AtomicLong(ROOM_CHECK_BYTES);
+        CheckedInput.Check room = count -> {
+            if (unchecked.addAndGet(count) >= ROOM_CHECK_BYTES) {
+                unchecked.set(0);
+                if (!DiskReserve.hasRoom(directory, margin)) {
+                    throw new IOException(
+                            "%s is on the node's own disk, which is nearly full. Make room, or back up to another disk."
+                                    .formatted(location));
+                }
+            }
+        };
+        return new CheckedInput(input, room, () -> {});
+    }
+
+    private static IOException noGuests() {
+        return new IOException("The node runs no instances.");
     }
 
     /** Only a complete archive gets the trailer, by which its reader knows that it is complete. */
@@ -187,10 +221,10 @@ public record ArchiveTasks(
     }
 
     private InputStream source(
-            ArchiveRequest what, InstanceArchives instances, ArchiveWorkspace work, NodeReplyStream reply)
+            ArchiveRequest what, Optional<InstanceArchives> instances, ArchiveWorkspace work, NodeReplyStream reply)
             throws IOException, InstanceException {
         return switch (what.getSourceCase()) {
-            case INSTANCE -> instances.open(what.getInstance(), work.directory());
+            case INSTANCE -> instances.orElseThrow(ArchiveTasks::noGuests).open(what.getInstance(), work.directory());
             case BACKUP ->
                 repository(what.getBackup().getRepository(), work)
                         .read(what.getBackup().getId());
@@ -203,7 +237,8 @@ public record ArchiveTasks(
         ArchiveReader archive = new ArchiveReader(input);
         send(reply, ArchiveReply.newBuilder().setManifest(new String(archive.manifest(), StandardCharsets.UTF_8)));
         Path root = work.directory().resolve(ArchiveFormat.ROOT);
-        var restore = new VolumeRestore(volumes, disk -> awaitVolume(ids, disk, work), root);
+        LocalGuests local = guests.orElseThrow(ArchiveTasks::noGuests);
+        var restore = new VolumeRestore(local.volumes(), disk -> awaitVolume(local, ids, disk, work), root);
         send(reply, ArchiveReply.newBuilder().setFilledDisks(restore.from(archive)));
         if (Files.exists(root)) {
             try (InputStream image = ContainerRoots.archive(root, "", restore.configuration())) {
@@ -213,22 +248,27 @@ public record ArchiveTasks(
     }
 
     /** Waits until the masters know that the volume exists, so that it is never created anew. */
-    private VolumeItem awaitVolume(List<String> ids, int disk, ArchiveWorkspace work) throws IOException {
+    private Optional<VolumeItem> awaitVolume(LocalGuests local, List<String> ids, int disk, ArchiveWorkspace work)
+            throws IOException {
         if (disk >= ids.size()) {
             throw new IOException("The archive has more than %d disks.".formatted(ids.size()));
         }
+        if (ids.get(disk).isEmpty()) {
+            return Optional.empty();
+        }
+        VolumeStore volumes = local.volumes();
         long start = clock.nanos();
         while (clock.since(start).compareTo(VOLUME_TIMEOUT) < 0) {
             work.check();
             Optional<VolumeItem> volume =
-                    desired.get(VolumeReconciler.PREFIX + ids.get(disk)).map(Item::getVolume);
+                    local.desired().get(VolumeReconciler.PREFIX + ids.get(disk)).map(Item::getVolume);
             Optional<String> failure = volume.flatMap(volumes::failure);
             if (failure.isPresent()) {
                 throw new IOException(failure.get());
             }
             if (volume.filter(item -> !item.getCreate() && volumes.isReady(item))
                     .isPresent()) {
-                return volume.get();
+                return volume;
             }
             TaskRunner.pause(Duration.ofMillis(100));
         }

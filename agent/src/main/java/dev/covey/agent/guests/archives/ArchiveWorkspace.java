@@ -37,7 +37,7 @@ record ArchiveWorkspace(Path directory, HostPrograms programs, TaskRunner tasks,
         return programs.find(program)
                 .map(Path::toString)
                 .orElseThrow(() -> new IOException(
-                        "The worker lacks %s. Run 'apt install %s' there.".formatted(program, debianPackage)));
+                        "The node lacks %s. Run 'apt install %s' there.".formatted(program, debianPackage)));
     }
 
     ArchiveProgram start(ExternalProgram program) throws IOException {

@@ -17,6 +17,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import tools.jackson.databind.JsonNode;
@@ -30,7 +34,12 @@ record ResticRepository(ResticProgram restic) {
     private static final String FILE = "instance.tar";
 
     private static final Set<String> ARCHIVES = Set.of(FILE, BackupLayers.BASE);
+    /** Stands for a comma in a name, which would otherwise begin another tag. */
+    private static final String COMMA = "%2C";
+
     private static final int MAX_LISTED = 10_000;
+    /** The id and the size of the volume that a disk was read from. */
+    private static final Pattern DISK_TAG = Pattern.compile("([^:]+):([0-9]{1,18})");
 
     /** restic also saves an input that ends early, so a backup counts only once it has this tag. */
     private static final String COMPLETE = "complete";
@@ -128,9 +137,16 @@ record ResticRepository(ResticProgram restic) {
 
     private static List<String> saving(StoredBackup backup, String... source) {
         String tags = "covey,id=%s,name=%s,machine=%s,bytes=%d"
-                        .formatted(backup.getId(), backup.getName(), backup.getMachine(), backup.getDiskBytes())
+                        .formatted(
+                                backup.getId(),
+                                backup.getName().replace(",", COMMA),
+                                backup.getMachine(),
+                                backup.getDiskBytes())
                 + (backup.getVersion().isEmpty() ? "" : ",version=" + backup.getVersion())
-                + (backup.getNeeds().isEmpty() ? "" : ",needs=" + backup.getNeeds());
+                + (backup.getNeeds().isEmpty() ? "" : ",needs=" + backup.getNeeds())
+                + IntStream.range(0, backup.getVolumesCount())
+                        .mapToObj(i -> ",disk-%d=%s:%d".formatted(i, backup.getVolumes(i), backup.getSizes(i)))
+                        .collect(Collectors.joining());
         return Stream.concat(
                         Stream.of("backup", "--json", "--quiet", "--host", backup.getInstance(), "--tag", tags),
                         Stream.of(source))
@@ -311,12 +327,16 @@ record ResticRepository(ResticProgram restic) {
     private static Snapshot snapshot(JsonNode snapshot) {
         List<String> tags =
                 snapshot.path("tags").valueStream().map(tag -> tag.asString("")).toList();
+        StoredBackup.Builder backup = StoredBackup.newBuilder();
+        Stream.iterate(0, i -> i + 1)
+                .map(i -> DISK_TAG.matcher(tag(tags, "disk-%d=".formatted(i))))
+                .takeWhile(Matcher::matches)
+                .forEach(disk -> backup.addVolumes(disk.group(1)).addSizes(Long.parseLong(disk.group(2))));
         return new Snapshot(
                 snapshot.path("id").asString(""),
-                StoredBackup.newBuilder()
-                        .setId(tag(tags, "id="))
+                backup.setId(tag(tags, "id="))
                         .setInstance(snapshot.path("hostname").asString(""))
-                        .setName(tag(tags, "name="))
+                        .setName(tag(tags, "name=").replace(COMMA, ","))
                         .setMachine(tag(tags, "machine=").equals("true"))
                         .setDiskBytes(tag(tags, "bytes=")
                                 .transform(text -> text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0))

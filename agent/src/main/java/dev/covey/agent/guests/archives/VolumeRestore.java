@@ -14,14 +14,14 @@ final class VolumeRestore {
     private final VolumeStore store;
     private final Targets targets;
     private final Path root;
-    private final List<VolumeItem> filled = new ArrayList<>();
+    private final List<Optional<VolumeItem>> filled = new ArrayList<>();
     private byte[] configuration = new byte[0];
 
     /** Provides the volumes. */
     @FunctionalInterface
     interface Targets {
-        /** Waits for the volume of the disk at a position in the manifest. */
-        VolumeItem await(int disk) throws IOException;
+        /** Waits for the volume of the disk at a position in the manifest; empty if the disk is not wanted. */
+        Optional<VolumeItem> await(int disk) throws IOException;
     }
 
     VolumeRestore(VolumeStore store, Targets targets, Path root) {
@@ -30,7 +30,7 @@ final class VolumeRestore {
         this.root = root;
     }
 
-    /** Reads the rest of an archive, and returns how many volumes it has filled. */
+    /** Reads the rest of an archive, and returns how many disks it has. */
     int from(ArchiveReader archive) throws IOException {
         for (Optional<ArchiveReader.Entry> next = archive.next(); next.isPresent(); next = archive.next()) {
             take(next.get(), archive);
@@ -53,8 +53,12 @@ final class VolumeRestore {
                     write(entry, disk -> archive.update(entry, disk));
                 }
             }
-            case FIRMWARE ->
-                store.firmware(volumeOf(entry)).save(archive.content().readNBytes(FirmwareVariables.MAX_BYTES + 1));
+            case FIRMWARE -> {
+                Optional<VolumeItem> volume = volumeOf(entry);
+                if (volume.isPresent()) {
+                    store.firmware(volume.get()).save(archive.content().readNBytes(FirmwareVariables.MAX_BYTES + 1));
+                }
+            }
             case CONFIGURATION -> configuration = archive.content().readNBytes(ArchiveFormat.MAX_JSON_BYTES);
             case ROOT -> {
                 if (configuration.length > 0) {
@@ -70,13 +74,15 @@ final class VolumeRestore {
     }
 
     private void write(ArchiveReader.Entry entry, DiskWrite write) throws IOException {
-        VolumeItem volume = volumeOf(entry);
-        try (VolumeStore.Locks _ = store.lock(List.of(volume))) {
-            write.to(store.pathToOverwrite(volume));
+        Optional<VolumeItem> volume = volumeOf(entry);
+        if (volume.isPresent()) {
+            try (VolumeStore.Locks _ = store.lock(List.of(volume.get()))) {
+                write.to(store.pathToOverwrite(volume.get()));
+            }
         }
     }
 
-    private VolumeItem volumeOf(ArchiveReader.Entry entry) throws IOException {
+    private Optional<VolumeItem> volumeOf(ArchiveReader.Entry entry) throws IOException {
         if (entry.disk() >= filled.size()) {
             throw new IOException("The archive lacks %s.".formatted(ArchiveFormat.disk(filled.size())));
         }

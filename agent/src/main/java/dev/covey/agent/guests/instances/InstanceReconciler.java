@@ -64,6 +64,7 @@ public final class InstanceReconciler implements StepLoop.Step {
 
     private final ImageVolumeReports imageVolumes;
     private final TrashedContainers trashed;
+    private final SupersededInstances superseded;
 
     /** The images kept by the last pruning; empty before this agent's first one. */
     private Optional<Set<String>> kept = Optional.empty();
@@ -128,6 +129,7 @@ public final class InstanceReconciler implements StepLoop.Step {
         this.shutdowns = new GracefulRemoval(engine, dependencies.background());
         this.starts = new OverlappingStarts(dependencies.background());
         this.source = PREFIX + engine.workload();
+        this.superseded = new SupersededInstances(engine, dependencies.background());
         this.imageVolumes = new ImageVolumeReports(engine);
         this.trashed =
                 new TrashedContainers(engine, new UnassignedGrace(dependencies.inTouch()), dependencies.background());
@@ -136,7 +138,8 @@ public final class InstanceReconciler implements StepLoop.Step {
     @Override
     public Duration step(long now) {
         report.capacity(dependencies.capacity().get());
-        DesiredState.Section section = desired.withPrefixes(PREFIX, HELD_PREFIX, TrashedContainers.PREFIX);
+        DesiredState.Section section =
+                desired.withPrefixes(PREFIX, HELD_PREFIX, TrashedContainers.PREFIX, SupersededInstances.PREFIX);
         dependencies
                 .leases()
                 .setDesired(instances(section, "")
@@ -162,6 +165,7 @@ public final class InstanceReconciler implements StepLoop.Step {
             assigned.putAll(wanted);
             Map<String, InstanceEngine.Container> containers = engine.containers();
             imageVolumes.update(wanted, containers, now);
+            superseded.step(section, assigned.keySet(), containers);
             unwatch(assigned, containers.keySet());
             dependencies.sampler().watch(engine.workload(), wanted, containers);
             List<InstanceItem> neighbours = instances(section, PREFIX).toList();

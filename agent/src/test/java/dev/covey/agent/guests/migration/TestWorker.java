@@ -132,9 +132,7 @@ public record TestWorker(
                 .setManifest("{}")
                 .setOwnDiskHasData(true);
         NodeTask task = new ArchiveTasks(
-                        desired,
-                        volumes,
-                        containers,
+                        Optional.of(new ArchiveTasks.LocalGuests(desired, volumes, containers)),
                         directory.resolve("archives"),
                         HostPrograms.system(),
                         tasks,

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
@@ -193,7 +194,7 @@ final class VolumeBackupTest extends MountedVolumesFixture {
     /** The second way is the steps of the guide, without Covey. The guest must have stopped. */
     private void assertBothWaysRestoreTheVolumes() throws IOException, TaskException {
         VolumeStore restored = restore();
-        String guide = Files.readString(Path.of(System.getProperty("covey.root", ".."), "docs/guest-backups.md"));
+        String guide = Files.readString(Path.of(System.getProperty("covey.root", ".."), "docs/backups.md"));
         String steps = guide.replaceFirst("(?s).*## Without Covey.*?```sh[^\n]*\n(.*?)```.*", "$1");
         run("export RESTIC_PASSWORD='correct horse' RESTIC_CACHE_DIR=cache; "
                 + steps.replace("/mnt/backups", "repository"));
@@ -207,7 +208,13 @@ final class VolumeBackupTest extends MountedVolumesFixture {
     /** Nothing here reads a container's own files. */
     @SuppressWarnings("NullAway")
     private Map<NodeRequest.TaskCase, NodeTask> agent(DesiredState desired, VolumeStore store) {
-        return new ArchiveTasks(desired, store, null, directory.resolve("archives"), PROGRAMS, tasks, clock).all();
+        return new ArchiveTasks(
+                        Optional.of(new ArchiveTasks.LocalGuests(desired, store, null)),
+                        directory.resolve("archives"),
+                        PROGRAMS,
+                        tasks,
+                        clock)
+                .all();
     }
 
     private List<ArchiveReply> maintain(RepositoryRequest.Builder request) throws IOException, TaskException {

@@ -43,7 +43,8 @@ public final class ProjectCommands {
 
     private static final String ALL = "projects";
     private static final String NAME = "The project's name.";
-    private static final String REPOSITORY = "Backup repository to use. Defaults to the only one.";
+    private static final String REPOSITORY =
+            "Backup repository to use. Defaults to the only one that you have added, or else to the cluster's.";
 
     private final InstantSource clock;
 

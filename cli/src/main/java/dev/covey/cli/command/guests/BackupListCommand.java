@@ -111,9 +111,10 @@ final class BackupListCommand implements Runnable {
 
     private static String schedule(Api.Backups cluster) {
         if (!cluster.hasTo()) {
-            return "The cluster's own backups have no destination. Set one with 'covey backup schedule --to ...'.";
+            return "The cluster's backups have no destination. Set one with 'covey backup schedule --to ...'.";
         }
         String next = cluster.hasNextAt() ? CellFormatter.time(cluster.nextAt()) : "on demand";
-        return "The cluster's own backups go to %s. Next backup: %s.".formatted(CellFormatter.text(cluster.to()), next);
+        return "The cluster's records%s go to %s. Next backup: %s."
+                .formatted(cluster.savesData() ? " and its data" : "", CellFormatter.text(cluster.to()), next);
     }
 }

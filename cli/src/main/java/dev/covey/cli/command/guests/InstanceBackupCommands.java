@@ -12,8 +12,11 @@ import dev.covey.cli.command.OperationFollower;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableRow;
 import dev.covey.cli.output.TextTable;
+import dev.covey.model.guests.storage.RepositorySpec;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +37,8 @@ public final class InstanceBackupCommands {
         @Option(
                 names = "--repository",
                 paramLabel = "REPOSITORY",
-                description = "Repository to use. Defaults to the only one.")
+                description =
+                        "Repository to use. Defaults to the only one that you have added, or else to the cluster's.")
         @Nullable
         String name;
 
@@ -42,17 +46,23 @@ public final class InstanceBackupCommands {
             if (name != null) {
                 return ApiRequests.of(RepositoryCommands.ALL, name);
             }
-            List<String> names =
-                    Api.RepositoryList.of(options.client().list(ApiRequests.of(RepositoryCommands.ALL)))
-                            .items()
-                            .stream()
-                            .map(item -> CellFormatter.text(item.name()))
-                            .toList();
+            List<Api.Repository> all = Api.RepositoryList.of(
+                            options.client().list(ApiRequests.of(RepositoryCommands.ALL)))
+                    .items();
+            List<Api.Repository> added = all.stream()
+                    .filter(item -> !item.nodeName().equals(RepositorySpec.ACTIVE_MASTER))
+                    .toList();
+            List<String> names = (added.isEmpty()
+                            ? all.stream().max(Comparator.comparing(item -> Instant.parse(item.createdAt()))).stream()
+                            : added.stream())
+                    .map(item -> CellFormatter.text(item.name()))
+                    .toList();
+
             if (names.size() != 1) {
                 throw new CliException(
                         ExitCode.USAGE,
                         names.isEmpty()
-                                ? "There is no repository. Add one with 'covey backup repository" + " add'."
+                                ? "There is no repository. Run 'covey backup schedule', or 'covey backup repository add'."
                                 : "Choose a repository with --repository: %s.".formatted(String.join(", ", names)));
             }
             return ApiRequests.of(RepositoryCommands.ALL, names.getFirst());

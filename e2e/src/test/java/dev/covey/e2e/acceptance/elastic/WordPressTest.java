@@ -126,7 +126,7 @@ final class WordPressTest {
     @Test
     @Order(3)
     void aRestoreOfTheMasterDoesNotPutAnOlderVersionOntoTheData() {
-        master.run(PASSPHRASE + machines.command("backup schedule --to /root/backups --every 0h"));
+        master.run(PASSPHRASE + machines.command("backup schedule --to /root/backups --every 0h --no-data"));
         master.run(BOUND, machines.command("backup save"));
         push("three", "");
         assertThat(shell("covey apply -f compose.yaml")).endsWith("exit 0\n");

@@ -24,8 +24,9 @@ public final class BackupDataLoss {
         return schedule(after, id).stream()
                 .filter(next -> next.keep() < kept
                         && BackupHistory.of(before).lastGood().isPresent())
-                .map(next -> "The next backup of the cluster deletes all its backups but the newest %d."
-                        .formatted(next.keep()));
+                .map(next ->
+                        "The next backup of the cluster deletes all its backups but the newest %1$d, and the last one of each of %1$d days."
+                                .formatted(next.keep()));
     }
 
     private static Optional<BackupSchedule> schedule(Resources resources, String id) {

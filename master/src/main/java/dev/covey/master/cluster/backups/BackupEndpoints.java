@@ -88,10 +88,14 @@ public final class BackupEndpoints {
         return result.mark(ApiResponse.json(new BackupsView(
                 schedule.map(BackupSchedule::to),
                 schedule.map(BackupSchedule::everyHours),
+                schedule.flatMap(BackupSchedule::at),
                 schedule.map(BackupSchedule::keep),
+                schedule.filter(each -> each.selection().enabled()).isPresent(),
+                schedule.map(each -> each.selection().excluded()).orElse(List.of()),
                 access.map(each -> each.endpoint()),
                 access.map(each -> each.region()),
-                saved.lastGood(),
+                // The directory of a new active master lacks the backups that the last one has written.
+                saved.lastGood().filter(_ -> !items.isEmpty() || !found.error().isEmpty()),
                 saved.next(),
                 found.error().isEmpty() ? saved.failure().orElse("") : found.error(),
                 items)));
@@ -104,7 +108,10 @@ public final class BackupEndpoints {
                 body.everyHours(),
                 body.keep(),
                 body.passphrase(),
-                new ChangeBackups.Bucket(body.endpoint(), body.region(), body.accessKey(), body.secretKey()));
+                new ChangeBackups.Bucket(body.endpoint(), body.region(), body.accessKey(), body.secretKey()),
+                body.at(),
+                body.savesData(),
+                body.excluded());
         String cluster = executor.reader().local().needOwnCluster().id();
         body.to().ifPresent(to -> BackupSchedule.checkDestination("to", to));
         Optional<String> mountPoint = body.to()
@@ -124,7 +131,10 @@ public final class BackupEndpoints {
      *
      * @param to A directory on the active master, or s3://BUCKET/PREFIX.
      * @param everyHours 0 for on demand only.
-     * @param keep How many backups are retained.
+     * @param at A time of day at which a backup begins, such as 03:30, in the cluster's time zone; empty for any.
+     * @param keep How many of the newest backups of the cluster's records stay, and for how many days the last one.
+     * @param savesData Whether projects, instances, volumes and images are saved too. Default: true.
+     * @param excluded Names of projects, instances, detached volumes and images that are not saved.
      * @param passphrase Encrypts the backups; a restore needs it.
      * @param endpoint For a bucket: the URL of its service. Default: Amazon S3.
      * @param region For a bucket: its region.
@@ -137,8 +147,13 @@ public final class BackupEndpoints {
             @IntRange(min = 0, max = BackupSchedule.MAX_HOURS)
             Optional<Integer> everyHours,
 
+            Optional<String> at,
+
             @IntRange(min = 1, max = BackupSchedule.MAX_KEPT)
             Optional<Integer> keep,
+
+            Optional<Boolean> savesData,
+            Optional<List<String>> excluded,
 
             Optional<String> passphrase,
             @Destination Optional<String> endpoint,
@@ -163,7 +178,10 @@ public final class BackupEndpoints {
     record BackupsView(
             @OmittedIfEmpty Optional<String> to,
             @OmittedIfEmpty Optional<Integer> everyHours,
+            @OmittedIfEmpty Optional<String> at,
             @OmittedIfEmpty Optional<Integer> keep,
+            boolean savesData,
+            List<String> excluded,
             @OmittedIfEmpty Optional<String> endpoint,
             @OmittedIfEmpty Optional<String> region,
             @OmittedIfEmpty Optional<Instant> lastGoodAt,

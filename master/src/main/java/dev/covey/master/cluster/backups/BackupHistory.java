@@ -12,21 +12,25 @@ import dev.covey.model.cluster.OperationStatus.State;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The backup schedule and the results of recent backups.
  *
  * @param schedule the destination and times of backups; empty if none is configured
  * @param operations the backup operations, including failed ones, newest first
- * @param authorityReplaced when the last rotation of the CA ended; nodes would not trust a cluster from an older backup
+ * @param outdatedAt when the CA was last rotated, after which nodes would not trust a cluster from an older backup, or
+ *     the master was swapped, whose directory has the older backups
  */
 public record BackupHistory(
         Optional<BackupSchedule> schedule,
         List<Resource<OperationSpec, OperationStatus>> operations,
-        Optional<Instant> authorityReplaced) {
+        Optional<Instant> outdatedAt,
+        ZoneId zone) {
 
     /** The parameters of a backup; {@code to} overrides the configured destination. */
     @StoredAt("parameters/backup")
@@ -50,11 +54,13 @@ public record BackupHistory(
                         .sorted(Comparator.comparing(BackupHistory::begun).reversed())
                         .toList(),
                 resources.list(CoreKinds.OPERATION).stream()
-                        .filter(operation -> operation.spec().type().equals(StartRotation.AUTHORITY)
+                        .filter(operation -> Set.of(StartRotation.AUTHORITY, OperationSpec.MASTER_SWAP)
+                                        .contains(operation.spec().type())
                                 && state(operation) == State.SUCCEEDED)
                         .flatMap(operation -> operation.status().orElseThrow().stages().stream())
                         .flatMap(stage -> stage.endedAt().stream())
-                        .max(Comparator.naturalOrder()));
+                        .max(Comparator.naturalOrder()),
+                resources.timeZone());
     }
 
     private static boolean isUsual(OperationSpec operation) {
@@ -94,7 +100,7 @@ public record BackupHistory(
 
     /**
      * Returns when the next backup is due, possibly in the past; empty if one is running or none is scheduled. An
-     * unsuccessful backup is retried after an hour, and one follows each rotation of the CA.
+     * unsuccessful backup is retried after an hour, and one follows each rotation of the CA and each swap.
      */
     public Optional<Instant> next() {
         Optional<Duration> period = period();
@@ -105,9 +111,10 @@ public record BackupHistory(
         if (!state(newest).ended()) {
             return Optional.empty();
         }
-        Duration pause = state(newest) == State.SUCCEEDED ? period.get() : AGAIN;
-        Instant regular = begun(newest).plus(pause);
-        return authorityReplaced
+        Instant regular = state(newest) == State.SUCCEEDED
+                ? schedule.orElseThrow().after(begun(newest), zone)
+                : begun(newest).plus(AGAIN);
+        return outdatedAt
                 .filter(at -> at.isAfter(begun(newest)) && at.isBefore(regular))
                 .or(() -> Optional.of(regular));
     }

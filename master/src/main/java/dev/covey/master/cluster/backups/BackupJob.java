@@ -19,8 +19,13 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
@@ -33,8 +38,10 @@ public final class BackupJob implements OperationJob {
     private static final String WRITE = "Write the backup";
     private static final String STORE = "Store the backup";
     private static final String TIDY = "Delete old backups";
+    private static final String DATA = "Save the data";
 
     private final Dependencies dependencies;
+    private final List<DataBackup> data;
 
     /** Serializes backups, which share one staging file. */
     private final Semaphore turn = new Semaphore(1);
@@ -53,7 +60,8 @@ public final class BackupJob implements OperationJob {
             RandomSource random) {}
 
     /** Creates the job. */
-    public BackupJob(Dependencies dependencies) {
+    public BackupJob(Dependencies dependencies, List<DataBackup> data) {
+        this.data = List.copyOf(data);
         this.dependencies = dependencies;
     }
 
@@ -64,7 +72,7 @@ public final class BackupJob implements OperationJob {
 
     @Override
     public List<String> stages() {
-        return List.of(WRITE, STORE, TIDY);
+        return List.of(WRITE, STORE, TIDY, DATA);
     }
 
     @Override
@@ -72,21 +80,50 @@ public final class BackupJob implements OperationJob {
         return true;
     }
 
+    /** The records come first, so that no fault of a worker or of restic keeps them from being saved. */
     @Override
     public String run(JobContext context) throws InterruptedException {
+        Optional<String> elsewhere =
+                context.parameters(BackupHistory.Parameters.class).to();
+        List<DataBackup> wanted = elsewhere.isEmpty() ? data : List.of();
+        context.stage(WRITE);
+        Optional<ProblemException> unprepared = prepare(context, wanted);
+        List<String> saved = new ArrayList<>();
         turn.acquire();
         try {
-            return save(context);
+            saved.add(saveRecords(context, elsewhere));
         } finally {
             turn.release();
         }
+        context.stage(DATA);
+        if (unprepared.isPresent()) {
+            throw unprepared.get();
+        }
+        for (DataBackup each : wanted) {
+            each.save(context).ifPresent(saved::add);
+        }
+        return String.join(", with ", saved);
     }
 
-    private String save(JobContext context) throws InterruptedException {
-        Optional<String> elsewhere =
-                context.parameters(BackupHistory.Parameters.class).to();
+    private Optional<ProblemException> prepare(JobContext context, List<DataBackup> wanted)
+            throws InterruptedException {
+        Destination destination = destination(context.resources(), Optional.empty());
+        try {
+            for (DataBackup each : wanted) {
+                destination.target().requireUsable();
+                each.prepare(context);
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            throw failed(destination.to(), e);
+        } catch (ProblemException e) {
+            return Optional.of(e);
+        }
+    }
+
+    private String saveRecords(JobContext context, Optional<String> elsewhere) throws InterruptedException {
+
         Destination destination = destination(context.resources(), elsewhere);
-        context.stage(WRITE);
         Path file = dependencies.disk().resolve("backup.new");
         try {
             ArchiveName name = name(write(file, destination.passphrase()));
@@ -192,7 +229,13 @@ public final class BackupJob implements OperationJob {
                     .filter(name -> name.cluster().equals(newest.cluster())
                             && !name.savedAt().isAfter(newest.savedAt()))
                     .toList();
-            for (ArchiveName old : own.subList(Math.min(keep, own.size()), own.size())) {
+            Set<LocalDate> days = new HashSet<>();
+            for (int i = 0; i < own.size(); i++) {
+                ArchiveName old = own.get(i);
+                boolean lastOfItsDay = days.add(LocalDate.ofInstant(old.savedAt(), ZoneOffset.UTC));
+                if (i < keep || (lastOfItsDay && days.size() <= keep)) {
+                    continue;
+                }
                 target.delete(old.toString());
                 context.log("deleted " + old);
             }

@@ -13,6 +13,9 @@ public interface BackupTarget {
     /** Lists the top-level files in any order, up to a limit of 10,000 or more. */
     List<Stored> list() throws IOException, InterruptedException;
 
+    /** Throws if files would not stay there, as in a directory whose disk is not mounted. */
+    default void requireUsable() throws IOException {}
+
     /** Stores a file atomically under a name. */
     void put(String name, Path file) throws IOException, InterruptedException;
 

@@ -4,6 +4,7 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -11,11 +12,12 @@ import dev.covey.model.Resource;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.cluster.BackupSchedule;
 import dev.covey.model.cluster.BackupSchedule.BucketAccess;
+import dev.covey.model.cluster.BackupSchedule.DataSelection;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.OwnClusterSpec;
 import dev.covey.pki.password.PasswordPolicy;
-import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -27,6 +29,7 @@ import java.util.Optional;
 public record ChangeBackups(String cluster, Settings settings, Optional<String> mountPoint, StoreSealer seals)
         implements Command {
 
+    private static final int HOURLY = 1;
     private static final int DAILY = 24;
     private static final int WEEK = 7;
 
@@ -36,7 +39,10 @@ public record ChangeBackups(String cluster, Settings settings, Optional<String> 
             Optional<Integer> everyHours,
             Optional<Integer> keep,
             Optional<String> passphrase,
-            Bucket bucket) {
+            Bucket bucket,
+            Optional<String> at,
+            Optional<Boolean> savesData,
+            Optional<List<String>> excluded) {
         @Override
         public String toString() {
             return "Settings[" + to.orElse("") + "]";
@@ -69,7 +75,7 @@ public record ChangeBackups(String cluster, Settings settings, Optional<String> 
     public CommandPlan plan(CommandContext context) {
         Resource<OwnClusterSpec, ClusterStatus> old = context.resources().require(CoreKinds.OWN_CLUSTER, cluster);
 
-        BackupSchedule schedule = schedule(old.spec().backups(), old.key().specRow(), context.now());
+        BackupSchedule schedule = schedule(old.spec().backups(), old.key().specRow(), context);
         OwnClusterSpec spec = old.spec().with(schedule);
         return CommandPlan.of(
                 context.newTransaction().update(old, spec),
@@ -77,7 +83,10 @@ public record ChangeBackups(String cluster, Settings settings, Optional<String> 
                 "to %s every %d h".formatted(schedule.to(), schedule.everyHours()));
     }
 
-    private BackupSchedule schedule(Optional<BackupSchedule> was, String row, Instant now) {
+    private BackupSchedule schedule(Optional<BackupSchedule> was, String row, CommandContext context) {
+        boolean canSaveData = FeatureLevel.isKnownToReach(context.resources().view(), 3);
+        Optional<String> at =
+                settings.at().or(() -> was.flatMap(BackupSchedule::at)).filter(time -> !time.isEmpty());
         String to = settings.to().or(() -> was.map(BackupSchedule::to)).orElseThrow(() -> no("to"));
         SealedSecret passphrase = settings.passphrase()
                 .map(text -> sealed(row, text))
@@ -87,15 +96,26 @@ public record ChangeBackups(String cluster, Settings settings, Optional<String> 
                 ? Optional.of(access(was.flatMap(BackupSchedule::access), row))
                 : Optional.empty();
         return new BackupSchedule(
-                was.map(BackupSchedule::since).orElse(now),
+                was.map(BackupSchedule::since).orElse(context.now()),
                 to,
                 settings.everyHours()
                         .or(() -> was.map(BackupSchedule::everyHours))
-                        .orElse(DAILY),
+                        .orElse(canSaveData && at.isEmpty() ? HOURLY : DAILY),
                 settings.keep().or(() -> was.map(BackupSchedule::keep)).orElse(WEEK),
                 passphrase,
                 access,
-                settings.to().isPresent() ? mountPoint : was.flatMap(BackupSchedule::mountPoint));
+                settings.to().isPresent() ? mountPoint : was.flatMap(BackupSchedule::mountPoint),
+                at,
+                selection(was.flatMap(BackupSchedule::data), canSaveData));
+    }
+
+    /** Before an upgrade is finalized, a request for data is stored as it is, and thereby refused. */
+    private Optional<DataSelection> selection(Optional<DataSelection> was, boolean canSaveData) {
+        DataSelection old = was.orElse(DataSelection.ALL);
+        return Optional.of(new DataSelection(
+                        settings.savesData().orElse(old.enabled()),
+                        settings.excluded().orElse(old.excluded())))
+                .filter(_ -> canSaveData || settings.savesData().orElse(false));
     }
 
     private SealedSecret sealed(String row, String passphrase) {

@@ -45,10 +45,15 @@ public record DirectoryTarget(Path directory, Optional<String> mountPoint) imple
     }
 
     @Override
-    public void put(String name, Path file) throws IOException {
+    public void requireUsable() throws IOException {
         MountTable mounts = checkedMounts();
         DurableFiles.createPrivateDirectories(directory);
         requireLasting(directory.toRealPath(), mounts.mounted());
+    }
+
+    @Override
+    public void put(String name, Path file) throws IOException {
+        requireUsable();
         DurableFiles.copy(file, directory.resolve(name));
     }
 

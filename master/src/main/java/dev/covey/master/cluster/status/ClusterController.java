@@ -274,7 +274,7 @@ public final class ClusterController implements Controller {
         }
         List<String> known = before.map(ClusterStatus::warnings).orElse(List.of());
         now.warnings().stream()
-                .filter(w -> !known.contains(w) && !ClusterWarnings.hasOwnEvent(w))
+                .filter(w -> !known.contains(w) && !ClusterWarnings.needsNoEvent(w))
                 .filter(w -> !(plannedAbsence && FaultTolerance.isWarning(w)))
                 .forEach(w -> context.event(builder, new EventSpec(severity(w), "cluster_warning", subject, w)));
     }

@@ -5,6 +5,7 @@ import dev.covey.master.cluster.certificates.acme.PublicOrderHistory;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.BackupSchedule;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
@@ -74,9 +75,11 @@ final class ClusterWarnings {
                 : Optional.empty();
     }
 
-    /** Returns whether another event already announces this warning. */
-    static boolean hasOwnEvent(String warning) {
-        return warning.endsWith(SLOW) || LinkMonitor.link(warning).isPresent();
+    /** Returns whether this warning needs no event, for example because another one announces it. */
+    static boolean needsNoEvent(String warning) {
+        return warning.endsWith(SLOW)
+                || warning.endsWith(BackupSchedule.ADVICE)
+                || LinkMonitor.link(warning).isPresent();
     }
 
     private static boolean awaitsVote(Resource<NodeSpec, NodeStatus> node) {

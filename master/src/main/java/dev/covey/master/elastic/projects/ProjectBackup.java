@@ -9,6 +9,7 @@ import dev.covey.master.elastic.projects.ProjectBundle.SavedSecret;
 import dev.covey.master.elastic.projects.ProjectBundle.SavedVolume;
 import dev.covey.master.guests.backups.BackupRun;
 import dev.covey.master.guests.backups.BackupSubject;
+import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
@@ -79,6 +80,13 @@ public record ProjectBackup(String project, String name) implements BackupSubjec
     @Override
     public String owner() {
         return BackupOwners.ofProject(project);
+    }
+
+    @Override
+    public Stream<String> volumes(Resources resources) {
+        return resources.get(ElasticKinds.PROJECT, project).stream()
+                .flatMap(found -> ProjectVolumes.all(resources, project, found.spec()).values().stream())
+                .map(PlacedVolume::id);
     }
 
     @Override

@@ -16,7 +16,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -117,10 +116,7 @@ record ProjectBundle(
 
     void writeImages(OutputStream out, BlobStore files) throws IOException {
         for (ImageBlob blob : blobs()) {
-            Files.copy(
-                    files.find(blob.digest())
-                            .orElseThrow(() -> new IOException("the active master lacks a file of an image")),
-                    out);
+            files.copyTo(blob.digest(), out);
         }
     }
 

@@ -44,10 +44,8 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.wire.v1.ArchiveRequest;
 import dev.covey.wire.v1.NodeReply;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +65,6 @@ public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) 
 
     private static final String IMAGES = "Restore its images and files";
     private static final String DATA = "Restore its data";
-    private static final int CHUNK_BYTES = 1 << 20;
 
     /** The repository's name is under {@link RepositorySpec#PARAMETER}, so that nothing deletes from it meanwhile. */
     @StoredAt("parameters/project-restore")
@@ -172,12 +169,9 @@ public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) 
                 register(image, false);
             }
             for (ImageBlob blob : bundle.blobs()) {
-                for (long offset = 0; offset < blob.bytes(); offset += CHUNK_BYTES) {
-                    byte[] chunk = new byte[(int) Math.min(CHUNK_BYTES, blob.bytes() - offset)];
-                    new DataInputStream(in).readFully(chunk);
-                    var _ = jobs.images().append(blob.digest(), blob.bytes(), offset, ByteBuffer.wrap(chunk));
-                }
+                jobs.images().append(blob.digest(), blob.bytes(), in);
             }
+
             for (SavedImage image : bundle.images()) {
                 register(image, true);
             }

@@ -6,6 +6,7 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationHistory;
 import dev.covey.master.platform.operations.OperationParameters;
+import dev.covey.master.platform.requests.JobRequest;
 import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.model.Key;
 import dev.covey.model.NoStatus;
@@ -73,8 +74,21 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
 
     /** Returns the schedule with the names that its instances have now. */
     RepositorySchedule currentSchedule(Resources resources) {
-        return spec.schedule()
+        RepositorySchedule named = spec.schedule()
                 .naming(each -> instance(resources, each).map(Resource::name).orElse(each));
+        return spec.isOfCluster()
+                ? named.withEveryHours(clusterSchedule(resources)
+                        .map(BackupSchedule::everyHours)
+                        .orElse(0))
+                : named;
+    }
+
+    /** Returns the cluster's own schedule, if that saves to this repository. */
+    Optional<BackupSchedule> clusterSchedule(Resources resources) {
+        return ClusterRepositories.schedule(resources)
+                .filter(_ -> ClusterRepositories.current(resources)
+                        .filter(each -> each.key().equals(key))
+                        .isPresent());
     }
 
     /** Returns what a worker needs to open it, with the secrets. */
@@ -109,6 +123,10 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
 
     /** Returns the id of a worker that can open it: a ready one, and one with instances if possible. */
     String worker(Resources resources) {
+        if (spec.isOfCluster()) {
+            return ClusterRepositories.activeMaster(resources)
+                    .orElseThrow(() -> CommandPreconditions.conflict("no_worker", "No master is active."));
+        }
         Set<String> busy = resources.list(GuestKinds.WORKER_INSTANCE).stream()
                 .flatMap(instance -> instance.status().stream())
                 .map(InstanceStatus::node)
@@ -135,6 +153,18 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
         try (var answer = broker.ask(
                 worker(resources), request(RepositoryRequest.newBuilder().setList(true), seals))) {
             return answer.first().getArchive().getBackupsList();
+        }
+    }
+
+    /** The same for a job, which may wait for longer than a call of the API. */
+    List<StoredBackup> backups(JobContext job, BackupServices services) throws InterruptedException {
+        try (JobRequest list = services.broker()
+                .start(
+                        job,
+                        "list " + services.clock().nanos(),
+                        worker(job.resources()),
+                        request(RepositoryRequest.newBuilder().setList(true), services.seals()))) {
+            return list.next().getArchive().getBackupsList();
         }
     }
 
@@ -192,6 +222,9 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
      */
     Optional<Instant> next(Resources resources, RepositoryJob.Action action) {
         boolean check = action == RepositoryJob.Action.VERIFY;
+        if (!check && spec.isOfCluster()) {
+            return Optional.empty(); // each backup of the cluster starts one
+        }
         Duration interval = Duration.ofHours(
                 check ? spec.schedule().verifyEveryHours() : spec.schedule().everyHours());
         OperationHistory history = scheduled(resources, action);

@@ -2,7 +2,6 @@ package dev.covey.master.guests.backups;
 
 import dev.covey.master.guests.archives.ArchiveTransfer;
 import dev.covey.master.platform.operations.JobContext;
-import dev.covey.master.platform.requests.JobRequest;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -45,15 +44,7 @@ public final class BackupRun {
     public static BackupRun begin(JobContext job, String name, BackupServices services) throws InterruptedException {
         new RepositoryQueue(job, BackupRepository.find(job.resources(), name), services.pause()).awaitTurn();
         BackupRepository repository = BackupRepository.find(job.resources(), name);
-        try (JobRequest list = services.broker()
-                .start(
-                        job,
-                        "list " + services.clock().nanos(),
-                        repository.worker(job.resources()),
-                        repository.request(RepositoryRequest.newBuilder().setList(true), services.seals()))) {
-            return new BackupRun(
-                    job, repository, services, list.next().getArchive().getBackupsList());
-        }
+        return new BackupRun(job, repository, services, repository.backups(job, services));
     }
 
     public JobContext job() {
@@ -137,6 +128,8 @@ public final class BackupRun {
                 sink(
                         backup.toBuilder()
                                 .setVersion(read.getSeries().getVersion())
+                                .addAllVolumes(read.getVolumesList())
+                                .addAllSizes(read.getSizesList())
                                 .build(),
                         difference));
         String step = backup.getId() + (fromScratch ? " from scratch" : "");

@@ -7,6 +7,7 @@ import dev.covey.runtime.resource.Resources;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Something that has backups in a repository, such as an instance or a project. */
 public interface BackupSubject {
@@ -28,8 +29,16 @@ public interface BackupSubject {
 
     String name();
 
+    /** Returns how many of {@link #noun} it stands for. */
+    default int count() {
+        return 1;
+    }
+
     /** Returns what the repository knows its backups by; see {@link dev.covey.wire.BackupOwners}. */
     String owner();
+
+    /** Returns the ids of the volumes that its backup has. */
+    Stream<String> volumes(Resources resources);
 
     /** Saves it, and returns the backup's id. Blocks. A resumed job calls this again. */
     String save(BackupRun run) throws IOException, InterruptedException;

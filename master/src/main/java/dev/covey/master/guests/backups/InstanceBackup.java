@@ -7,8 +7,11 @@ import dev.covey.master.platform.operations.JobContext;
 import dev.covey.model.Resource;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
+import dev.covey.model.guests.storage.VolumeMount;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.StoredBackup;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Saves an instance with its settings, its volumes and a container's own files. */
 record InstanceBackup(Resource<WorkerInstanceSpec, InstanceStatus> instance) implements BackupSubject {
@@ -26,6 +29,11 @@ record InstanceBackup(Resource<WorkerInstanceSpec, InstanceStatus> instance) imp
     @Override
     public String owner() {
         return instance.id();
+    }
+
+    @Override
+    public Stream<String> volumes(Resources resources) {
+        return instance.spec().options().volumes().stream().map(VolumeMount::volume);
     }
 
     @Override

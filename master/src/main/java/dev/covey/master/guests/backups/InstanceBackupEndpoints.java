@@ -93,11 +93,12 @@ public record InstanceBackupEndpoints(
     enum BackupType {
         PROJECT,
         CONTAINER,
-        VM
+        VM,
+        VOLUME
     }
 
     /**
-     * One backup of a project or an instance, which need not exist any longer.
+     * One backup of a project, an instance or a detached volume, which need not exist any longer.
      *
      * @param name What it was called then.
      * @param diskBytes The size of its volumes.
@@ -105,9 +106,10 @@ public record InstanceBackupEndpoints(
     record RepositoryItemView(String id, BackupType type, String name, long diskBytes, Instant savedAt) {
         static RepositoryItemView of(StoredBackup backup) {
             BackupType ofInstance = backup.getMachine() ? BackupType.VM : BackupType.CONTAINER;
+            BackupType ofOther = BackupOwners.isOfProject(backup) ? BackupType.PROJECT : BackupType.VOLUME;
             return new RepositoryItemView(
                     backup.getId(),
-                    BackupOwners.isOfProject(backup) ? BackupType.PROJECT : ofInstance,
+                    BackupOwners.isOfInstance(backup) ? ofInstance : ofOther,
                     backup.getName(),
                     backup.getDiskBytes(),
                     Instant.ofEpochMilli(backup.getSavedMillis()));
@@ -123,11 +125,13 @@ public record InstanceBackupEndpoints(
                         ForwardingPolicy.ACTIVE,
                         EndpointDoc.lists(
                                 TAG,
-                                "Lists the backups of projects and instances in a repository, newest first.",
+                                "Lists the backups of projects, instances and volumes in a repository, newest first.",
                                 RepositoryItemView.class),
                         call -> list(
                                 call,
-                                backup -> BackupOwners.isOfInstance(backup) || BackupOwners.isOfProject(backup),
+                                backup -> BackupOwners.isOfInstance(backup)
+                                        || BackupOwners.isOfProject(backup)
+                                        || BackupOwners.isOfVolume(backup),
                                 RepositoryItemView::of)),
                 new ApiEndpoint(
                         HttpRoute.of(RequestMethod.GET, ALL),

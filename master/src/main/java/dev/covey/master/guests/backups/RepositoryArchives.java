@@ -38,21 +38,28 @@ public final class RepositoryArchives {
         T readFrom(InputStream in) throws IOException, InterruptedException;
     }
 
-    private RepositoryArchives(BackupRepository repository, NodeRequestBroker broker, StoreSealer seals) {
+    RepositoryArchives(BackupRepository repository, NodeRequestBroker broker, StoreSealer seals) {
         this.repository = repository;
         this.broker = broker;
         this.seals = seals;
     }
 
-    /** Returns the repository with a name or an id, or the only one. Throws if there is no such repository. */
+    /**
+     * Returns the repository with a name or an id. The default is the only one that a user has added, or without any
+     * the cluster's own. Throws if there is no such repository.
+     */
     public static RepositoryArchives find(
             Resources resources, Optional<String> name, NodeRequestBroker broker, StoreSealer seals) {
-        var all = resources.list(GuestKinds.REPOSITORY);
+        var added = resources.stream(GuestKinds.REPOSITORY)
+                .filter(each -> !each.spec().isOfCluster())
+                .toList();
+        var all = added.isEmpty() ? ClusterRepositories.all(resources).limit(1).toList() : added;
+
         FieldChecks.require(
                 name.isPresent() || all.size() == 1,
                 "repository",
                 all.isEmpty()
-                        ? "is required, and there is none. Add one with 'covey backup repository add'."
+                        ? "is required, and there is none. Run 'covey backup schedule', or 'covey backup repository add'."
                         : "is required, because there are several.");
         return new RepositoryArchives(
                 BackupRepository.of(name.map(wanted -> resources.find(GuestKinds.REPOSITORY, wanted))

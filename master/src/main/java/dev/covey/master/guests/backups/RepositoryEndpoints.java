@@ -1,5 +1,6 @@
 package dev.covey.master.guests.backups;
 
+import dev.covey.master.cluster.backups.BackupHistory;
 import dev.covey.master.guests.archives.InstanceManifest;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
@@ -138,7 +139,8 @@ public record RepositoryEndpoints(
     /**
      * A repository for backups of instances.
      *
-     * @param nodeName The only worker that uses it; empty if every worker does.
+     * @param nodeName The only worker that uses it; empty if every worker does. It is active-master for a repository
+     *     that the cluster's backup schedule has made.
      * @param error Why the latest backup failed; empty if it did not.
      * @param verifyError Why the latest check failed; empty if it did not.
      */
@@ -163,7 +165,11 @@ public record RepositoryEndpoints(
                             .map(Resource::name)
                             .orElse(spec.node()),
                     repository.currentSchedule(resources),
-                    repository.next(resources, RepositoryJob.Action.SAVE),
+                    repository
+                            .next(resources, RepositoryJob.Action.SAVE)
+                            .or(() -> repository
+                                    .clusterSchedule(resources)
+                                    .flatMap(_ -> BackupHistory.of(resources).next())),
                     repository.error(resources, RepositoryJob.Action.SAVE),
                     repository.error(resources, RepositoryJob.Action.VERIFY));
         }
@@ -355,6 +361,11 @@ public record RepositoryEndpoints(
     private static RepositorySpec scheduled(
             CommandContext context, BackupRepository repository, ScheduleRepositoryRequest body) {
         RepositorySchedule old = repository.currentSchedule(context.resources());
+        if (repository.spec().isOfCluster()) {
+            String advice = "belongs to the cluster's own schedule here. Change it with 'covey backup schedule'.";
+            FieldChecks.require(body.everyHours().orElse(old.everyHours()) == old.everyHours(), "everyHours", advice);
+            FieldChecks.require(body.instances().orElse(List.of()).isEmpty(), "instances", advice);
+        }
         // A deleted instance may stay in the schedule, to be restored later.
         UnaryOperator<String> checked = each -> old.instances().contains(each)
                 ? each

@@ -2,24 +2,17 @@ package dev.covey.master.guests.backups;
 
 import dev.covey.master.guests.archives.CopyInstanceRequest;
 import dev.covey.master.guests.archives.InstanceCopyJob;
-import dev.covey.master.guests.archives.InstanceManifest;
 import dev.covey.master.guests.instances.LastBackup;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.PluralForms;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Resource;
 import dev.covey.model.StoredAt;
-import dev.covey.model.guests.GuestKinds;
-import dev.covey.model.guests.InstanceStatus;
-import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.guests.storage.RepositorySpec;
-import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.RepositoryRequest;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -144,7 +137,8 @@ public final class RepositoryJob implements OperationJob {
         JobContext job = run.job();
         List<BackupSubject> saved = new ArrayList<>();
         List<String> failures = new ArrayList<>();
-        for (BackupSubject subject : chosen(job, run.repository(), failures)) {
+        for (BackupSubject subject : new BackupSelection(job.resources(), others)
+                .of(run.repository(), job.parameters(Parameters.class).instances(), failures)) {
             job.step();
             String failure = services.steps().once(job, subject.owner(), () -> trySave(run, subject));
             if (failure.isEmpty()) {
@@ -168,47 +162,13 @@ public final class RepositoryJob implements OperationJob {
         return saved.isEmpty()
                 ? "0 instances"
                 : saved.stream()
-                        .collect(Collectors.groupingBy(BackupSubject::noun, TreeMap::new, Collectors.counting()))
+                        .collect(Collectors.groupingBy(
+                                BackupSubject::noun, TreeMap::new, Collectors.summingLong(BackupSubject::count)))
                         .entrySet()
                         .stream()
                         .map(each -> PluralForms.count(each.getValue(), each.getKey()))
-                        .collect(Collectors.joining(" and "));
-    }
-
-    /** Returns what to save, and adds a failure for each scheduled instance that is missing. */
-    private List<BackupSubject> chosen(JobContext job, BackupRepository repository, List<String> failures) {
-        Resources resources = job.resources();
-        Stream<Resource<WorkerInstanceSpec, InstanceStatus>> all =
-                resources.list(GuestKinds.WORKER_INSTANCE).stream().sorted(Comparator.comparing(Resource::name));
-        List<String> ids = job.parameters(Parameters.class).instances();
-        if (!ids.isEmpty()) {
-            return all.filter(instance -> ids.contains(instance.id()))
-                    .<BackupSubject>map(InstanceBackup::new)
-                    .toList();
-        }
-        Optional<List<Resource<WorkerInstanceSpec, InstanceStatus>>> named = Optional.of(repository)
-                .filter(_ -> !repository.spec().schedule().instances().isEmpty())
-                .map(_ -> named(resources, repository, failures));
-        Stream<BackupSubject> instances = named.map(List::stream)
-                .orElseGet(() -> all.filter(instance ->
-                        InstanceManifest.obstacle(resources, instance).isEmpty()))
-                .map(InstanceBackup::new);
-        return Stream.concat(others.stream().flatMap(other -> other.find(resources, named).stream()), instances)
-                .toList();
-    }
-
-    private static List<Resource<WorkerInstanceSpec, InstanceStatus>> named(
-            Resources resources, BackupRepository repository, List<String> failures) {
-        List<Resource<WorkerInstanceSpec, InstanceStatus>> named = new ArrayList<>();
-        for (String name : repository.currentSchedule(resources).instances()) {
-            resources
-                    .named(GuestKinds.WORKER_INSTANCE, name)
-                    .ifPresentOrElse(
-                            named::add,
-                            () -> failures.add("There is no instance '%s'. Restore it, or take it out of the schedule."
-                                    .formatted(name)));
-        }
-        return List.copyOf(named);
+                        .collect(Collectors.joining(", "))
+                        .replaceFirst(", ([^,]*)$", " and $1");
     }
 
     /** Returns why the backup failed; empty if it did not. */

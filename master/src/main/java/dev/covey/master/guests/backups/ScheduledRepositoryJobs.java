@@ -55,7 +55,7 @@ public final class ScheduledRepositoryJobs implements RecurringOperation {
     }
 
     /** A run would fail without the worker of the repository or of an instance, so it waits for the restart to end. */
-    private static boolean isRestartingWorker(Resource<NodeSpec, NodeStatus> node) {
+    static boolean isRestartingWorker(Resource<NodeSpec, NodeStatus> node) {
         return node.spec().serves(NodePurpose.INSTANCES)
                 && node.status().flatMap(NodeStatus::absence).isPresent();
     }

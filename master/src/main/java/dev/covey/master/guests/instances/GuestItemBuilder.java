@@ -2,6 +2,7 @@ package dev.covey.master.guests.instances;
 
 import dev.covey.master.guests.instances.status.OwnDiskSearch;
 import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.placement.LostServers;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.command.SecretUnsealer;
@@ -68,6 +69,9 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
     /** The key prefix of the assignment with which the worker of a container's replicas keeps its image ready. */
     static final String STANDBY = "standby/";
 
+    /** The key prefix of the assignment that stops the old copy of an instance which a backup has replaced. */
+    static final String SUPERSEDED = "superseded/";
+
     /** The key prefix of the assignment for a volume's replica. */
     public static final String REPLICA = "replica/";
 
@@ -89,9 +93,26 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
         return Stream.of(
                         Stream.of(own),
                         standby,
-                        standbyImage(instance, own.item().getInstance()).stream())
+                        standbyImage(instance, own.item().getInstance()).stream(),
+                        superseded(instance).stream())
                 .flatMap(each -> each)
                 .toList();
+    }
+
+    /** A worker keeps running what a restored cluster does not assign to it, in case the records are too old. */
+    private Optional<PlacedItem> superseded(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        return instance.status()
+                .map(InstanceStatus::before)
+                .filter(old -> !old.isEmpty()
+                        && LostServers.of(resources.view())
+                                .filter(lost -> lost.silent().contains(old))
+                                .isPresent())
+                .map(old -> new PlacedItem(
+                        old,
+                        Item.newBuilder()
+                                .setKey(SUPERSEDED + instance.id())
+                                .setSuperseded(instance.id())
+                                .build()));
     }
 
     /** A failover would otherwise wait for the download and the import. */

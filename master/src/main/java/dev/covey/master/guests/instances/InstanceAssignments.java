@@ -56,7 +56,11 @@ public record InstanceAssignments(DispatchContext context) implements Assignment
 
     @Override
     public List<String> itemKeys(Key key) {
-        return List.of(key.toString(), GuestItemBuilder.MIGRATION + key.id(), GuestItemBuilder.STANDBY + key.id());
+        return List.of(
+                key.toString(),
+                GuestItemBuilder.MIGRATION + key.id(),
+                GuestItemBuilder.STANDBY + key.id(),
+                GuestItemBuilder.SUPERSEDED + key.id());
     }
 
     /**

@@ -2,15 +2,19 @@ package dev.covey.master.guests.placement;
 
 import dev.covey.master.guests.placement.ObservedCopies.CopyRole;
 import dev.covey.master.guests.placement.ObservedCopies.ObservedCopy;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.ShellWords;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.TrashSpec;
 import dev.covey.model.cluster.nodes.NodePurpose;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
@@ -79,8 +83,66 @@ public final class NewestCopy {
         return all.isEmpty() ? "No worker has reported a copy." : "Its copies, newest first: %s.".formatted(all);
     }
 
+    /** Returns whether its disk is lost and no worker can have another copy, so that only a backup has its data. */
+    public boolean isLost() {
+        return LostServers.hadDiskOf(resources, volume)
+                && newest().isEmpty()
+                && LostServers.of(resources.view())
+                        .orElseThrow()
+                        .survivors(resources)
+                        .allMatch(reports::containsKey);
+    }
+
+    /** Plans that a {@link #isLost lost} volume takes over the disk of another, which a backup has filled. */
+    public void continueFrom(PlacedVolume filled, CommandContext context, TransactionBuilder builder) {
+        VolumeStatus.Location old = volume.location();
+        if (LostServers.of(resources.view()).orElseThrow().mayReturn(resources, old.node())) {
+            var _ = TrashedVolumes.keepCopy(
+                    resources,
+                    builder,
+                    volume,
+                    new VolumeSpec.Origin(old.node(), "", old.copy()),
+                    TrashSpec.TrashCause.CLUSTER_RESTORE,
+                    ResourceMeta.first(context.ids().id(), volume.name(), context.now()));
+        }
+        VolumeStatus.Location disk = filled.location();
+        var next = new VolumeStatus.Location(
+                disk.node(),
+                disk.copy(),
+                disk.provisioned(),
+                false,
+                disk.node().equals(old.node()) ? old.previousNode() : old.node(),
+                LEAD + old.failovers(),
+                LEAD + old.moves(),
+                disk.incarnation());
+
+        builder.delete(filled.resource())
+                .update(
+                        volume.resource(),
+                        volume.spec()
+                                .withDiskOfAtLeast(filled.spec().bytes())
+                                .withPool(filled.spec().pool()))
+                .status(
+                        volume.resource().key(),
+                        new VolumeStatus(
+                                VolumeStatus.State.PENDING,
+                                "",
+                                0,
+                                next,
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                volume.space()));
+    }
+
     /** Decides which copy to use, or what to wait for. */
     public CopyVerdict verdict() {
+        if (isLost()) {
+            return new AwaitCopy(
+                    "Volume '%s' was lost with its server, and comes back from its backup. See 'covey operations'."
+                            .formatted(volume.name()),
+                    false);
+        }
         Optional<ObservedCopy> chosen =
                 VolumeDecision.of(resources.view(), volume.id()).flatMap(decision -> newestOn(decision.node()));
 

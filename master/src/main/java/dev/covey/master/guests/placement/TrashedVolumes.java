@@ -10,7 +10,9 @@ import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.TrashSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.VolumeSpec;
+import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,10 +37,37 @@ public final class TrashedVolumes {
                         marked(spec, bin, volume.name()));
     }
 
-    /** Creates a volume that is in the trash from the start. */
-    static void create(TrashBin bin, ResourceMeta meta, VolumeSpec spec) {
-        bin.hold(TrashSpec.DataForm.VOLUME, meta.id(), "");
-        bin.builder().create(meta.named(hiddenName(meta.name(), meta.id())), marked(spec, bin, meta.name()));
+    /**
+     * Puts a copy that another one has superseded into the trash as a volume, and returns its name.
+     *
+     * @param identity has the id and the time of the new volume
+     */
+    static String keepCopy(
+            Resources resources,
+            TransactionBuilder builder,
+            PlacedVolume volume,
+            VolumeSpec.Origin copy,
+            TrashSpec.TrashCause cause,
+            ResourceMeta identity) {
+        String id = identity.id();
+        String name = "%s-%s-%s"
+                .formatted(DisplayNames.prefix(volume.name(), 36), suffix(cause), id.substring(id.length() - 8));
+        VolumeSpec kept = VolumeSpec.of(volume.spec().bytes(), volume.spec().pool(), copy)
+                .withGrowth(volume.spec().growth())
+                .withSnapshots(volume.snapshots().stream()
+                        .filter(_ -> copy.copy().equals(volume.location().copy()))
+                        .map(each -> new VolumeSpec.VolumeSnapshot(each.id(), each.name(), each.at(), each.bytes(), 0))
+                        .toList());
+        var bin = new TrashBin(resources.view(), builder, identity.named(name), volume.resource(), cause, "");
+        bin.hold(TrashSpec.DataForm.VOLUME, id, "");
+        builder.create(
+                identity.named(hiddenName(name, id)), marked(volume.markIfUntrusted(resources, kept), bin, name));
+        bin.close();
+        return name;
+    }
+
+    static String suffix(TrashSpec.TrashCause cause) {
+        return "before-" + (cause == TrashSpec.TrashCause.CLUSTER_RESTORE ? "restore" : EnumNames.of(cause));
     }
 
     private static VolumeSpec marked(VolumeSpec spec, TrashBin bin, String name) {

@@ -1,7 +1,5 @@
 package dev.covey.master.guests.placement;
 
-import dev.covey.master.platform.trash.TrashBin;
-import dev.covey.model.DisplayNames;
 import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
@@ -15,7 +13,6 @@ import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.guests.storage.VolumeStatus;
-import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -338,11 +335,14 @@ public final class VolumeStatusPlanner {
         write(
                 volume.at(old.failedOverTo(node, volume.replicaCopy())),
                 Optional.of(new VolumeStatus.Failover(context.time(), dataFrom.get())));
-        boolean isLost = volume.resource().status().flatMap(VolumeStatus::writesEnded).isPresent();
-        String text =
-                "Volume '%s' continues from its replica of %s. %s, in the trash as '%s'."
-                        .formatted(volume.name(), dataFrom.get().truncatedTo(ChronoUnit.SECONDS),
-                         isLost ? "Later writes are on the lost worker" : "Its old disk is on the other worker", name);
+        boolean isLost =
+                volume.resource().status().flatMap(VolumeStatus::writesEnded).isPresent();
+        String text = "Volume '%s' continues from its replica of %s. %s, in the trash as '%s'."
+                .formatted(
+                        volume.name(),
+                        dataFrom.get().truncatedTo(ChronoUnit.SECONDS),
+                        isLost ? "Later writes are on the lost worker" : "Its old disk is on the other worker",
+                        name);
         event(volume, EventSpec.Severity.WARNING, "volume_failover", text);
     }
 
@@ -363,21 +363,10 @@ public final class VolumeStatusPlanner {
 
     /** Puts a copy that another one has superseded into the trash as a volume, and returns its name. */
     private String keep(PlacedVolume volume, VolumeSpec.Origin copy, TrashSpec.TrashCause cause) {
-        String suffix = "before-" + (cause == TrashSpec.TrashCause.CLUSTER_RESTORE ? "restore" : EnumNames.of(cause));
-        String id = context.id("%s %s %s %s".formatted(suffix, volume.id(), copy.node(), copy.copy()));
-        String name =
-                "%s-%s-%s".formatted(DisplayNames.prefix(volume.name(), 36), suffix, id.substring(id.length() - 8));
-        VolumeSpec kept = VolumeSpec.of(volume.spec().bytes(), volume.spec().pool(), copy)
-                .withGrowth(volume.spec().growth())
-                .withSnapshots(snapshots(volume, 0).stream()
-                        .filter(_ -> copy.copy().equals(volume.location().copy()))
-                        .map(each -> new VolumeSpec.VolumeSnapshot(each.id(), each.name(), each.at(), each.bytes(), 0))
-                        .toList());
-        ResourceMeta meta = ResourceMeta.first(id, name, context.time());
-        var bin = new TrashBin(resources.view(), builder, meta, volume.resource(), cause, "");
-        TrashedVolumes.create(bin, meta, volume.markIfUntrusted(resources, kept));
-        bin.close();
-        return name;
+        String id = context.id(
+                "%s %s %s %s".formatted(TrashedVolumes.suffix(cause), volume.id(), copy.node(), copy.copy()));
+        return TrashedVolumes.keepCopy(
+                resources, builder, volume, copy, cause, ResourceMeta.first(id, volume.name(), context.time()));
     }
 
     private static List<VolumeSpec.VolumeSnapshot> snapshots(PlacedVolume volume, int failovers) {

@@ -2,6 +2,7 @@ package dev.covey.master.guests.scheduler;
 
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.placement.LostServers;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.claims.ClaimRegistry;
 import dev.covey.master.platform.command.CommandPreconditions;
@@ -75,7 +76,9 @@ public final class WorkerInventory {
         // The trash gives its space up when the disk needs it.
         resources.list(GuestKinds.VOLUME).stream()
                 .filter(volume -> !volume.spec().inTrash())
-                .forEach(volume -> take(PlacedVolume.of(resources, volume)));
+                .map(volume -> PlacedVolume.of(resources, volume))
+                .filter(volume -> !LostServers.hadDiskOf(resources, volume))
+                .forEach(this::take);
     }
 
     /** Returns a scheduler that starts from the current allocations. */
@@ -121,6 +124,19 @@ public final class WorkerInventory {
         Set<String> counted = new HashSet<>();
         return instances.stream()
                 .map(each -> need(each, PlacedVolume::hasPoolOn, volume -> !besideReplicas && counted.add(volume.id())))
+                .toList();
+    }
+
+    /** Returns what a worker must offer to instances whose volumes with these ids come from a backup. */
+    public List<ResourceRequirements> needsToRestore(List<WorkerInstanceSpec> instances, Set<String> lost) {
+        Set<String> uncounted = new HashSet<>(lost);
+        return instances.stream()
+                .map(each -> need(
+                        each,
+                        (volume, node) -> lost.contains(volume.id())
+                                || volume.isUsableOn(node)
+                                || ((volume.isShared() || !volume.location().provisioned()) && volume.hasPoolOn(node)),
+                        volume -> uncounted.remove(volume.id())))
                 .toList();
     }
 

@@ -79,7 +79,7 @@ public final class DocumentationSite {
                             case "viewer", "insufficient_role" -> "docs/access.md#give-somebody-a-role";
                             case "token_scope" -> "docs/access.md#give-a-program-a-token";
                             case "quota" -> "docs/store.md#capacity";
-                            case "no_backup_place" -> "docs/backups.md#save-the-cluster-every-day";
+                            case "no_backup_place" -> "docs/backups.md#set-up-backups";
                             case "firewall_changed" -> "docs/firewall.md#change-the-rules";
                             case "unreadable_row" -> "docs/troubleshooting.md#a-stored-row-is-unreadable";
                             case "feature_level" -> "docs/upgrading.md#enable-the-new-features";

@@ -51,7 +51,8 @@ final class BackupsApiTest {
         JsonNode shown = root.get(BACKUPS).json();
         assertThat(shown.path("items").valueStream().map(i -> i.path("savedAt").asString()))
                 .containsExactly("2031-01-02T03:00:00Z", "2031-01-01T03:00:00Z");
-        assertThat(shown.path("everyHours").asInt()).isEqualTo(24);
+        assertThat(shown.path("everyHours").asInt()).isEqualTo(1);
+        assertThat(shown.path("savesData").asBoolean()).isTrue();
         assertThat(shown.path("keep").asInt()).isEqualTo(7);
         TestApiClient.Answer begun = root.post(BACKUPS, "{}");
         assertThat(begun.status()).isEqualTo(202);
@@ -87,6 +88,7 @@ final class BackupsApiTest {
             "{\"to\": \"s3://B/x\", \"passphrase\": \"an iron, often\"}",
             "{\"to\": \"s3://lab/x\", \"passphrase\": \"an iron, often\"}",
             "{\"to\": \"/x\", \"passphrase\": \"short\"}",
+            "{\"to\": \"/x\", \"passphrase\": \"an iron, often\", \"at\": \"24:00\"}",
             "{\"to\": \"/x\", \"passphrase\": \"an iron, often\", \"everyHours\": -1}",
             "{\"to\": \"/x\", \"passphrase\": \"an iron, often\", \"secret\": 1}"
         };

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.covey.master.cluster.certificates.StartRotation;
 import dev.covey.master.cluster.operations.OperationsController;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.master.platform.operations.OperationScheduler;
+import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.cluster.BackupSchedule;
@@ -31,6 +33,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +42,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BackupsTest {
 
@@ -53,13 +58,36 @@ class BackupsTest {
     private Path place = Path.of("");
     private JobRegistry jobs = new JobRegistry(List.of());
     private EngineFixture bench = new EngineFixture();
+    private final FakeData data = new FakeData();
+
+    private static final class FakeData implements DataBackup {
+        boolean lacksRestic;
+
+        @Override
+        public void prepare(JobContext job) {
+            if (lacksRestic) {
+                throw new ProblemException(new Problem.Failed("backup_failed", "It lacks restic."));
+            }
+        }
+
+        @Override
+        public Optional<String> save(JobContext job) {
+            return Optional.of("2 projects");
+        }
+    }
 
     @BeforeEach
     void begin() {
         place = disk.resolve("backups");
         MasterKeys keys = MasterKeys.generate(CLUSTER, bench.clock.instant(), IDS::secret);
-        jobs = new JobRegistry(List.of(new BackupJob(new BackupJob.Dependencies(
-                () -> contents(keys), disk, new BackupTargetResolver(bench.clock), new OpenSeals(), IDS::secret))));
+        jobs = new JobRegistry(List.of(new BackupJob(
+                new BackupJob.Dependencies(
+                        () -> contents(keys),
+                        disk,
+                        new BackupTargetResolver(bench.clock),
+                        new OpenSeals(),
+                        IDS::secret),
+                List.of(data))));
         bench = new EngineFixture(new OperationScheduler(new ScheduledBackups()), new OperationsController(jobs));
         bench.seed.cluster(CLUSTER).node("m1", NodeRole.MASTER).user("anna", 1);
         bench.settle();
@@ -94,6 +122,8 @@ class BackupsTest {
                 everyHours,
                 keep,
                 ResourceSeeder.sealed(PASSPHRASE),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
         bench.seed.change(CoreKinds.OWN_CLUSTER, CLUSTER, spec -> spec.with(schedule));
@@ -155,6 +185,58 @@ class BackupsTest {
         Files.writeString(place.resolve("notes.txt"), "not ours");
         perform();
         assertThat(files()).hasSize(3).contains(place.resolve("notes.txt"));
+    }
+
+    @Test
+    void hourlyBackupsLeaveOneOfEachDay() throws IOException {
+        schedule(1, 3);
+        for (int hour = 0; hour < 100; hour++) {
+            perform();
+            bench.clock.advance(Duration.ofHours(1));
+            bench.settle();
+        }
+
+        assertThat(files()).hasSizeLessThanOrEqualTo(5);
+        assertThat(files().stream()
+                        .map(file -> file.toString().replaceAll(".*-(\\d{8})T.*", "$1"))
+                        .distinct())
+                .hasSize(3);
+    }
+
+    @Test
+    void theRecordsAreSavedAlthoughTheDataIsNot() throws IOException {
+        data.lacksRestic = true;
+        schedule(24, 7);
+        perform();
+
+        assertThat(files()).hasSize(1);
+        assertThat(record().failure()).hasValue("It lacks restic.");
+    }
+
+    /** Berlin skips from 02:00 to 03:00 on 30 March 2031. */
+    @ParameterizedTest
+    @CsvSource({
+        "24, 2031-01-01T00:00:00Z, 2031-01-01T01:30:00Z",
+        "24, 2031-01-01T01:30:00Z, 2031-01-02T01:30:00Z",
+        "6, 2031-01-01T00:00:00Z, 2031-01-01T01:30:00Z",
+        "6, 2031-01-01T09:00:00Z, 2031-01-01T13:30:00Z",
+        "168, 2031-01-01T01:30:01Z, 2031-01-08T01:30:00Z",
+        "24, 2031-03-29T01:30:01Z, 2031-03-30T01:30:00Z",
+        "24, 2031-03-30T01:30:01Z, 2031-03-31T00:30:00Z"
+    })
+    void backupsKeepToTheirTimeOfDay(int everyHours, Instant last, Instant next) {
+        var schedule = new BackupSchedule(
+                last,
+                "/b",
+                everyHours,
+                7,
+                ResourceSeeder.sealed(PASSPHRASE),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of("02:30"),
+                Optional.empty());
+
+        assertThat(schedule.after(last, ZoneId.of("Europe/Berlin"))).isEqualTo(next);
     }
 
     @Test

@@ -197,8 +197,10 @@ final class ClusterDeletionTest {
         ResourceCache cache = new ResourceCache();
         var job = new ClusterDeletionJob(
                 new JobCommandRunner(new CommandRunner(fixture.store, fixture.time, ids, cache)),
-                new BackupJob(new BackupJob.Dependencies(
-                        this::archive, disk, new BackupTargetResolver(clock), seals, ids::secret)),
+                new BackupJob(
+                        new BackupJob.Dependencies(
+                                this::archive, disk, new BackupTargetResolver(clock), seals, ids::secret),
+                        List.of()),
                 fixture.telemetry,
                 clock,
                 TaskRunner::pause,

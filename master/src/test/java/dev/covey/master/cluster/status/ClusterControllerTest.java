@@ -280,7 +280,15 @@ class ClusterControllerTest {
     void failedAndOverdueBackupsRaiseWarnings() {
         Instant since = bench.clock.instant();
         BackupSchedule daily = new BackupSchedule(
-                since, "/b", 24, 7, ResourceSeeder.sealed("iron"), Optional.empty(), Optional.empty());
+                since,
+                "/b",
+                24,
+                7,
+                ResourceSeeder.sealed("iron"),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
         bench.seed.change(CoreKinds.OWN_CLUSTER, "c", spec -> spec.with(daily));
         bench.seed.create("o", OperationSpec.of(BackupSchedule.OPERATION, "/b", "x", Map.of()));
         bench.seed.status(

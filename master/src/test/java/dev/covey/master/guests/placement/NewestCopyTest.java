@@ -16,6 +16,7 @@ import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -83,6 +84,45 @@ final class NewestCopyTest {
         };
 
         assertThat(verdict).contains(expected);
+    }
+
+    /** The restoring machine has become the node in the fourth column, and the last one names who did not answer. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            none        | -         | -           | a | bc | true
+            ?           | none      | none        | a | '' | true
+            none        | ?         | -           | a | c  | false
+            none        | -         | -           | a | c  | false
+            none        | REPLICA 1 | -           | a | c  | false
+            none        | -         | PRIMARY 2 b | a | b  | false
+            -           | -         | none        | c | ab | true
+            -           | -         | none        | c | b  | false
+            PRIMARY 1 b | -         | none        | c | ab | false
+            ?           | -         | none        | c | ab | false
+            """)
+    void onlyAVolumeOfWhichNoWorkerCanHaveACopyComesFromTheBackup(
+            String a, String b, String c, String replaced, String silent, boolean expected) {
+        report("a", a);
+        report("b", b);
+        report("c", c);
+        engine.seed.create("db", VolumeSpec.of(1 << 30, "", new VolumeSpec.Origin("a", "", "")));
+        List<String> others =
+                Stream.of("a", "b", "c").filter(node -> !node.equals(replaced)).toList();
+        var lost = new LostServers(
+                1,
+                replaced,
+                List.of(),
+                others,
+                others.stream().filter(silent::contains).toList(),
+                List.of(),
+                Instant.EPOCH,
+                false);
+        engine.seed.commit(new TransactionBuilder(engine.store.view()).put(LostServers.ROW, Json.bytes(lost)));
+        Resources resources = new Resources(engine.store.view());
+        PlacedVolume volume =
+                PlacedVolume.find(resources, "db").at(new VolumeStatus.Location("a", "on-a", true, false, "", 0, 1, 0));
+
+        assertThat(new NewestCopy(resources, volume).isLost()).isEqualTo(expected);
     }
 
     private void report(String node, String report) {

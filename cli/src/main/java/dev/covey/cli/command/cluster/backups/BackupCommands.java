@@ -11,6 +11,7 @@ import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.OperationFollower;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,6 +26,26 @@ public final class BackupCommands {
 
     private final InstantSource clock;
 
+    /** What is saved besides the cluster's records. */
+    static final class SelectionOptions {
+        @ApiField("savesData")
+        @Option(
+                names = "--data",
+                negatable = true,
+                description = "Save projects, instances, volumes and images too. That is the default.")
+        @Nullable
+        Boolean data;
+
+        @ApiField("excluded")
+        @Option(
+                names = "--exclude",
+                paramLabel = "NAME",
+                description =
+                        "Leave out this project, instance, detached volume or image. Repeat it for more; --exclude= leaves out nothing.")
+        @Nullable
+        List<String> excluded;
+    }
+
     /** Creates the commands with the clock used for timeouts. */
     public BackupCommands(InstantSource clock) {
         this.clock = clock;
@@ -33,7 +54,7 @@ public final class BackupCommands {
     @Command(
             name = "schedule",
             description = {
-                "Sets the backup destination, interval and passphrase. Omitted settings are" + " unchanged.",
+                "Sets up the backups of everything: records, projects, instances, volumes and images. Omitted settings are unchanged.",
                 "You need the passphrase to restore a backup. Store it outside the cluster."
             })
     void schedule(
@@ -41,6 +62,7 @@ public final class BackupCommands {
             @Mixin ConfirmOption confirm,
             @Mixin PassphraseOption passphrase,
             @Mixin BucketOptions bucket,
+            @Mixin SelectionOptions selection,
             @Option(
                             names = "--to",
                             paramLabel = "PLACE",
@@ -51,16 +73,30 @@ public final class BackupCommands {
                     @Option(
                             names = "--every",
                             paramLabel = "TIME",
-                            description = "Interval, such as 6h. Defaults to 1d; 0h disables scheduled" + " backups.")
+                            description =
+                                    "Interval, such as 6h. Defaults to 1h, or to 1d with --at; 0h disables scheduled backups.")
                     @Nullable
                     String every,
-            @Option(names = "--keep", paramLabel = "N", description = "Number of backups to keep. Defaults to 7.")
+            @Option(
+                            names = "--at",
+                            paramLabel = "HH:MM",
+                            description = "Time of day of a backup, in the cluster's time zone; --at= removes it.")
+                    @Nullable
+                    String at,
+            @Option(
+                            names = "--keep",
+                            paramLabel = "N",
+                            description =
+                                    "Keep the N newest backups of the records, and one for each of N days. Defaults to 7.")
                     @Nullable
                     Integer keep) {
         Api.UpdateBackupScheduleRequest body = new Api.UpdateBackupScheduleRequest()
                 .to(to)
                 .everyHours(every == null ? null : hours(every))
+                .at(at)
                 .keep(keep)
+                .savesData(selection.data)
+                .excluded(ApiRequests.withoutEmpty(selection.excluded))
                 .passphrase(passphrase.given().orElse(null));
         if (bucket.asked() || (to != null && to.startsWith(BUCKET))) {
             body.setAll(bucket.body());
@@ -77,13 +113,17 @@ public final class BackupCommands {
         return Math.clamp(period.toHours(), 0, Integer.MAX_VALUE);
     }
 
-    @Command(name = "save", description = "Backs up the cluster now.")
+    @Command(name = "save", description = "Backs up the cluster and its data now.")
     void save(
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
-            @Option(names = "--to", paramLabel = "PLACE", description = "Destination for this backup only.") @Nullable
+            @Option(
+                            names = "--to",
+                            paramLabel = "PLACE",
+                            description = "Write only the cluster's records, to this other place.")
+                    @Nullable
                     String to) {
         ApiReply started = options.client().post(ApiRequests.of(ALL), new Api.StartBackupRequest().to(to));
-        follow.await(options, started, clock);
+        follow.awaitResult(options, started, clock, "Saved");
     }
 }

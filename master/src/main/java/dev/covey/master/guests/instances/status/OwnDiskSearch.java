@@ -1,5 +1,6 @@
 package dev.covey.master.guests.instances.status;
 
+import dev.covey.master.guests.placement.LostServers;
 import dev.covey.master.guests.placement.NewestCopy;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.model.Resource;
@@ -83,6 +84,20 @@ public final class OwnDiskSearch {
         return reports.containsKey(node) && reports.get(node).found().contains(instance);
     }
 
+    /**
+     * Returns whether an instance's own disk is lost and no worker can have it, so that only a backup has its files.
+     */
+    public boolean isLost(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        return isInDoubt(resources, instance)
+                && choice(instance.id()).isEmpty()
+                && reports.keySet().stream().noneMatch(node -> isOn(instance.id(), node))
+                && LostServers.of(resources.view())
+                        .filter(lost -> lost.includes(
+                                resources, instance.status().orElseThrow().node()))
+                        .filter(lost -> lost.survivors(resources).noneMatch(node -> NewestCopy.isGone(resources, node)))
+                        .isPresent();
+    }
+
     /** Returns the worker that an administrator has chosen. Any worker could claim a disk to be given its secrets. */
     public Optional<String> choice(String instance) {
         return resources
@@ -96,6 +111,10 @@ public final class OwnDiskSearch {
 
     /** Returns why the instance is blocked, if its worker lacks the disk, or is gone while another worker has one. */
     Optional<String> whyBlocked(Resource<WorkerInstanceSpec, InstanceStatus> instance, String node) {
+        if (isLost(instance)) {
+            return Optional.of(
+                    "Its files were lost with their server, and come back from their backup. See 'covey operations'.");
+        }
         List<String> holders = reports.keySet().stream()
                 .filter(other -> isOn(instance.id(), other))
                 .map(this::name)
