@@ -1,5 +1,7 @@
 package dev.covey.master.guests.backups;
 
+import dev.covey.model.Resource;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.ImageBlob;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.json.Json;
@@ -58,19 +60,19 @@ record ImageBackup(List<ImageSpec> images) implements BackupSubject {
         return Stream.empty();
     }
 
-    /** An image that the master lacks, or that was deleted meanwhile, does not keep the others from being saved. */
+    /** An image whose content the master lacks fails the backup, after the others are saved. */
     @Override
     public String save(BackupRun run) throws IOException, InterruptedException {
         BlobStore files = run.services().images().images();
         Set<String> parts = new TreeSet<>();
+        Set<String> lacking = new TreeSet<>();
         for (ImageSpec image : images) {
             String id = idOf(image);
             boolean present = image.blobs().stream()
                     .allMatch(blob -> files.find(blob.digest()).isPresent());
             if (!present && !run.has(id)) {
-                run.job()
-                        .log("Image %.12s was not saved, because the active master lacks its content."
-                                .formatted(image.digest()));
+                lacking.add(image.digest());
+
             } else if (parts.add(id) && !run.has(id)) {
                 run.save(backup(id, BackupOwners.ofParts(owner()).orElseThrow(), ""), out -> write(image, files, out));
             }
@@ -79,6 +81,15 @@ record ImageBackup(List<ImageSpec> images) implements BackupSubject {
         String id = "images-" + Sha256Digests.hex(needs).substring(0, 20);
         if (!run.has(id)) {
             run.save(backup(id, owner(), needs), out -> out.write(Json.bytes(parts)));
+        }
+        List<String> unsaved = run.job().resources().stream(GuestKinds.IMAGE)
+                .filter(image -> lacking.contains(image.spec().digest()))
+                .map(Resource::name)
+                .toList();
+        if (!unsaved.isEmpty()) {
+            throw new IOException(
+                    "The active master lacks the content of these images: %s. Import, pull or delete them."
+                            .formatted(String.join(", ", unsaved)));
         }
         return id;
     }

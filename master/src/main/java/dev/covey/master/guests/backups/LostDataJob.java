@@ -91,7 +91,23 @@ public record LostDataJob(BackupServices services) implements OperationJob {
                                             ? ""
                                             : " The log names %d more.".formatted(failures.size() - 1))));
         }
-        return "The images and %s are restored.".formatted(PluralForms.count(guests.size(), "guest"));
+        long lacking = job.resources().stream(GuestKinds.IMAGE)
+                .filter(image -> lacksContent(image.spec()))
+                .count();
+        return "Restored %s.%s"
+                .formatted(
+                        PluralForms.count(guests.size(), "guest"),
+                        lacking == 0
+                                ? ""
+                                : " The backups lack %s, which you must import or pull again."
+                                        .formatted(PluralForms.count(lacking, "image")));
+    }
+
+    private boolean lacksContent(ImageSpec image) {
+        BlobStore files = services.images().images();
+        return image.complete()
+                && image.blobs().stream()
+                        .anyMatch(blob -> files.find(blob.digest()).isEmpty());
     }
 
     private void restoreImages(
@@ -119,9 +135,8 @@ public record LostDataJob(BackupServices services) implements OperationJob {
             JobContext job, Resource<ImageSpec, NoStatus> image, List<LostGuestRestore.FoundBackup> backups)
             throws IOException, InterruptedException {
         BlobStore files = services.images().images();
-        if (!image.spec().complete()
-                || image.spec().blobs().stream()
-                        .allMatch(blob -> files.find(blob.digest()).isPresent())) {
+        if (!lacksContent(image.spec())) {
+
             return;
         }
         String id = ImageBackup.idOf(image.spec());
