@@ -56,6 +56,11 @@ public final class BackupOwners {
         return backup + "-" + number;
     }
 
+    /** Returns the id of the backup that has an own part with this id, or else the same id. */
+    public static String listedId(String id) {
+        return id.replaceFirst("-[0-9]+$", "");
+    }
+
     /** Returns whether a backup cannot be restored without a part. */
     public static boolean needs(StoredBackup backup, StoredBackup part) {
         return part.getId().startsWith(backup.getId() + "-")

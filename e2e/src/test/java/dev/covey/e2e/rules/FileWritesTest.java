@@ -19,7 +19,7 @@ final class FileWritesTest {
             "it is the helper",
             "DurableFiles",
             "appends to a log or writes blocks in place, and syncs them",
-            "RecordLog DiskFiles DiskWriter BlockSync VolumeRecords ArchiveFormat ConnectionLog",
+            "RecordLog DiskFiles DiskWriter BlockSync VolumeRecords ConnectionLog",
             "fills a temporary file, which DurableFiles then moves or copies",
             """
                     BlobStore ImageDownloadJob SignedReleases FileDownload DirectoryBackend
@@ -28,7 +28,7 @@ final class FileWritesTest {
             "scratch files, which nothing reads after a restart",
             """
                     ArchiveProgram ArchiveTasks ArchiveWorkspace ImageExporter RegistryPulls
-                    InstanceArchives BackupLayers ResticRepository
+                    InstanceArchives BackupLayers ResticRepository BackupChains RootCopy RootFiles RootUpdate
                     ArrivingContainer ContainerFiles ContainerSnapshot RootSender
                     ContainerRoots CloudInitSeed RootDiskExporter VolumeMounts
                     ConfigFileTools ConfigWriter FetchedBackup ReleaseKeyring StoreDirectory

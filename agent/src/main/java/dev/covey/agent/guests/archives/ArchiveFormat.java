@@ -1,14 +1,13 @@
 package dev.covey.agent.guests.archives;
 
 import dev.covey.agent.guests.volumes.DiskFiles;
+import dev.covey.agent.guests.volumes.DiskSink;
+import dev.covey.agent.guests.volumes.DiskWriter;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.BitSet;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -25,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * are followed by a {@code ChangeFile} for each, or else by all disks again. Either brings them to one moment.
  *
  * <p>A worker that knows the changes since an earlier backup sends an archive of changes instead. It begins with that
- * backup's version, and has a {@code ChangeFile} in the place of each disk. {@link BackupLayers} stores it.
+ * backup's version, and has a {@code ChangeFile} in the place of each disk. It may have a {@code RootUpdate} in the
+ * place of a container's files. {@link BackupLayers} stores it.
  */
 final class ArchiveFormat {
     static final String PARENT = "parent";
@@ -35,6 +35,8 @@ final class ArchiveFormat {
 
     static final String CONFIGURATION = "container.json";
     static final String ROOT = "root.tar";
+    static final String ROOT_OUTDATED = "root.update.list";
+    static final String ROOT_CHANGED = "root.update.tar";
     static final int BLOCK_BYTES = 64 << 10;
     static final int MAX_JSON_BYTES = 1 << 20;
 
@@ -91,6 +93,25 @@ final class ArchiveFormat {
         write(tar, layout(tar), disk);
     }
 
+    /** Passes on all of the disk in the current entry, and returns its size. */
+    static long read(TarArchiveInputStream tar, DiskSink sink) throws IOException {
+        Layout layout = layout(tar);
+        byte[] block = new byte[DiskFiles.BLOCK_BYTES];
+        long offset = 0;
+        for (int index = layout.blocks().nextSetBit(0);
+                index >= 0;
+                index = layout.blocks().nextSetBit(index + 1)) {
+            long start = (long) index * block.length;
+            int length = (int) Math.min(block.length, layout.size() - start);
+            sink.zero(offset, start - offset);
+            new DataInputStream(tar).readFully(block, 0, length);
+            sink.write(start, block, length);
+            offset = start + length;
+        }
+        sink.zero(offset, layout.size() - offset);
+        return layout.size();
+    }
+
     /** The size of an entry's file in bytes, and which of its blocks of {@link DiskFiles#BLOCK_BYTES} the entry has. */
     private record Layout(long size, BitSet blocks) {}
 
@@ -135,34 +156,31 @@ final class ArchiveFormat {
     }
 
     private static void write(InputStream from, Layout layout, Path disk) throws IOException {
-        try (FileChannel target = FileChannel.open(disk, StandardOpenOption.WRITE)) {
+        long size = DiskFiles.size(disk);
+        try (DiskWriter target = new DiskWriter(disk)) {
             for (int first = layout.blocks().nextSetBit(0); first >= 0; ) {
                 int end = layout.blocks().nextClearBit(first);
-                write(
-                        from,
-                        target,
-                        (long) first * DiskFiles.BLOCK_BYTES,
-                        Math.min(layout.size(), (long) end * DiskFiles.BLOCK_BYTES));
+                long start = (long) first * DiskFiles.BLOCK_BYTES;
+                write(from, target, start, Math.min(layout.size(), (long) end * DiskFiles.BLOCK_BYTES), size);
                 first = layout.blocks().nextSetBit(end);
             }
-            target.force(true);
+            target.sync();
         }
     }
 
-    private static void write(InputStream from, FileChannel target, long start, long end) throws IOException {
+    private static void write(InputStream from, DiskSink target, long start, long end, long size) throws IOException {
         byte[] block = new byte[BLOCK_BYTES];
         byte[] zeros = new byte[BLOCK_BYTES];
-        long size = target.size();
         for (long offset = start; offset < end; offset += BLOCK_BYTES) {
             int count = (int) Math.min(BLOCK_BYTES, end - offset);
             new DataInputStream(from).readFully(block, 0, count);
-            ByteBuffer data = ByteBuffer.wrap(block, 0, Arrays.equals(block, 0, count, zeros, 0, count) ? 0 : count);
-            if (data.hasRemaining() && offset + count > size) {
+            if (Arrays.equals(block, 0, count, zeros, 0, count)) {
+                continue;
+            }
+            if (offset + count > size) {
                 throw new IOException("A disk in the archive is larger than its manifest says.");
             }
-            while (data.hasRemaining()) {
-                target.write(data, offset + data.position());
-            }
+            target.write(offset, block, count);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.archives;
 
+import dev.covey.agent.platform.host.PipeSize;
 import dev.covey.runtime.process.ExternalProgram;
 import dev.covey.runtime.process.RunningProgram;
 import dev.covey.runtime.process.TimeLimit;
@@ -14,9 +15,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A running program that reads or writes archives. Closing it kills it. For one thread. */
 final class ArchiveProgram implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(ArchiveProgram.class);
     private static final int MAX_ERROR_BYTES = 600;
     private static final int MAX_OUTPUT_BYTES = 64 << 20;
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
@@ -48,6 +52,17 @@ final class ArchiveProgram implements Closeable {
                 started.kill();
             }
         });
+    }
+
+    /** restic works on a megabyte at a time, and would otherwise take turns with the thread that reads or feeds it. */
+    ArchiveProgram withLargePipes() {
+        try {
+            PipeSize.enlarge(process.pid(), 0);
+            PipeSize.enlarge(process.pid(), 1);
+        } catch (IOException e) {
+            LOG.debug("the pipes of {} keep their size: {}", name, e.getMessage());
+        }
+        return this;
     }
 
     OutputStream input() {

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
- * Reads an archive, or the files of a backup with {@link BackupLayers}. Of the latter's base it returns only what
- * concerns the content of the disks. For one thread.
+ * Reads an archive, or the files of a backup with {@link BackupLayers}. An entry of the latter replaces what an earlier
+ * one of the same name has brought. For one thread.
  */
 final class ArchiveReader {
     private static final Pattern OF_DISK = Pattern.compile("disk-([0-9]{1,4})\\.(raw|uefi|[0-9]+\\.changes)");
@@ -33,7 +33,9 @@ final class ArchiveReader {
         CHANGES,
         FIRMWARE,
         CONFIGURATION,
-        ROOT
+        ROOT,
+        ROOT_OUTDATED,
+        ROOT_CHANGED
     }
 
     /** An entry, with the position of its disk in the manifest, or -1. */
@@ -79,8 +81,7 @@ final class ArchiveReader {
             } else if (layered && !inBase && name.equals(BackupLayers.BASE)) {
                 current = ArchiveFormat.open(outer);
             }
-            // All else in the base has been replaced.
-            Optional<Entry> entry = parse(name).filter(found -> !inBase || found.hasBlocks());
+            Optional<Entry> entry = parse(name);
             if (entry.isPresent()) {
                 return entry;
             }
@@ -100,6 +101,8 @@ final class ArchiveReader {
         return switch (name) {
             case ArchiveFormat.CONFIGURATION -> Optional.of(new Entry(Content.CONFIGURATION, -1));
             case ArchiveFormat.ROOT -> Optional.of(new Entry(Content.ROOT, -1));
+            case ArchiveFormat.ROOT_OUTDATED -> Optional.of(new Entry(Content.ROOT_OUTDATED, -1));
+            case ArchiveFormat.ROOT_CHANGED -> Optional.of(new Entry(Content.ROOT_CHANGED, -1));
             default -> Optional.empty();
         };
     }
@@ -111,6 +114,11 @@ final class ArchiveReader {
             entry = next();
         }
         return entry;
+    }
+
+    /** Returns whether nothing of a disk follows the current entry, which is this one. */
+    boolean isPastDisks(Entry entry) {
+        return entry.content() == Content.ROOT && current.equals(outer);
     }
 
     /** Returns the content of the current entry. */

@@ -8,8 +8,10 @@ import dev.covey.agent.guests.volumes.VolumeReconciler;
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.packages.PackageInstaller;
 import dev.covey.agent.platform.requests.NodeReplyStream;
 import dev.covey.agent.platform.requests.NodeTask;
+import dev.covey.model.cluster.nodes.ProgramSet;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.runtime.task.TaskRunner;
@@ -39,9 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,7 +77,7 @@ public record ArchiveTasks(
                 local.desired(),
                 local.volumes(),
                 local.containers(),
-                new BackupChains(local.volumes(), clock),
+                new BackupChains(local.volumes(), directory.resolve("work/chains"), clock),
                 directory.resolve("indexes"),
                 tasks));
         return Map.of(
@@ -103,6 +103,10 @@ public record ArchiveTasks(
         long start = clock.nanos();
         if (!brief) {
             reply.begun();
+            // A master does not get it at its join, because a cluster without data never needs it.
+            if (programs.find("restic").isEmpty()) {
+                new PackageInstaller(programs, LOG::info).install(List.of(ProgramSet.BACKUPS));
+            }
         }
         try (ArchiveWorkspace work = workspace(
                 () -> reply.isDisconnected() || (brief && clock.since(start).compareTo(ANSWER_TIMEOUT) > 0))) {
@@ -132,13 +136,25 @@ public record ArchiveTasks(
             InputStream archive = new CheckedInput(source, _ -> work.check(), () -> {});
             switch (what.getSinkCase()) {
                 case SAVE -> send(reply, save(what.getSave(), archive, work));
-                case FILL -> fill(what.getFill().getVolumesList(), archive, work, reply);
+                case FILL -> fill(what.getFill(), archive, work, reply);
                 case FILE -> {
                     OutputStream to = output(reply);
                     new ArchivedFiles(what.getFile(), work).copy(new ArchiveReader(archive), to);
                     to.flush();
                 }
-                case SINK_NOT_SET -> compress(archive, output(reply));
+                case COMPARE -> {
+                    ArchiveReply.Builder result = ArchiveReply.newBuilder();
+                    instances
+                            .orElseThrow(ArchiveTasks::noGuests)
+                            .compare(what.getCompare().getVersion(), archive)
+                            .ifPresent(result::setDifferingBytes);
+                    send(reply, result);
+                }
+                case SINK_NOT_SET -> {
+                    OutputStream compressed = new ArchiveCompressor(output(reply));
+                    archive.transferTo(compressed);
+                    compressed.close();
+                }
             }
         } catch (EOFException | ZipException e) {
             throw new IOException("The archive is damaged or incomplete.", e);
@@ -193,17 +209,6 @@ public record ArchiveTasks(
         return new IOException("The node runs no instances.");
     }
 
-    /** Only a complete archive gets the trailer, by which its reader knows that it is complete. */
-    private static void compress(InputStream archive, OutputStream to) throws IOException {
-        GZIPOutputStream gzip = new GZIPOutputStream(to, ArchiveFormat.BLOCK_BYTES) {
-            {
-                def.setLevel(Deflater.BEST_SPEED);
-            }
-        };
-        archive.transferTo(gzip);
-        gzip.close();
-    }
-
     private static OutputStream output(NodeReplyStream reply) {
         return new BufferedOutputStream(
                 new OutputStream() {
@@ -232,16 +237,18 @@ public record ArchiveTasks(
         };
     }
 
-    private void fill(List<String> ids, InputStream input, ArchiveWorkspace work, NodeReplyStream reply)
+    private void fill(ArchiveRequest.VolumeSink sink, InputStream input, ArchiveWorkspace work, NodeReplyStream reply)
             throws IOException, InstanceException {
         ArchiveReader archive = new ArchiveReader(input);
         send(reply, ArchiveReply.newBuilder().setManifest(new String(archive.manifest(), StandardCharsets.UTF_8)));
-        Path root = work.directory().resolve(ArchiveFormat.ROOT);
+        var root = new RootFiles(Files.createDirectory(work.directory().resolve("restored")));
         LocalGuests local = guests.orElseThrow(ArchiveTasks::noGuests);
-        var restore = new VolumeRestore(local.volumes(), disk -> awaitVolume(local, ids, disk, work), root);
-        send(reply, ArchiveReply.newBuilder().setFilledDisks(restore.from(archive)));
-        if (Files.exists(root)) {
-            try (InputStream image = ContainerRoots.archive(root, "", restore.configuration())) {
+        var restore =
+                new VolumeRestore(local.volumes(), disk -> awaitVolume(local, sink.getVolumesList(), disk, work), root);
+        send(reply, ArchiveReply.newBuilder().setFilledDisks(restore.from(archive, sink.getOnlyDisks())));
+        Optional<Path> files = root.merged();
+        if (files.isPresent()) {
+            try (InputStream image = ContainerRoots.archive(files.get(), "", restore.configuration())) {
                 ImageExporter.send(image::transferTo, work.directory(), reply);
             }
         }

@@ -6,6 +6,7 @@ import dev.covey.agent.guests.volumes.ConfinedDisk;
 import dev.covey.agent.guests.volumes.DiskFiles;
 import dev.covey.model.json.Json;
 import dev.covey.wire.v1.ArchiveRequest;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -34,16 +35,16 @@ record ArchivedFiles(ArchiveRequest.FileSink wanted, ArchiveWorkspace work) {
         List<JsonNode> disks =
                 Json.readTree(archive.manifest()).path("disks").valueStream().toList();
         Optional<JsonNode> disk = choose(disks);
-        int index = disk.map(disks::indexOf).orElse(-1);
-        Predicate<Entry> ofDisk = entry -> entry.hasBlocks() && entry.disk() == index;
-        var first = new Entry(disk.isPresent() ? Content.DISK : Content.ROOT, index);
-        if (archive.next(first::equals).isEmpty()) {
-            throw missing();
-        }
         if (disk.isEmpty()) {
-            copyFromRoot(new TarArchiveInputStream(archive.content()), to);
+            copyFromRoot(archive, to);
             return;
         }
+        int index = disks.indexOf(disk.get());
+        Predicate<Entry> ofDisk = entry -> entry.hasBlocks() && entry.disk() == index;
+        if (archive.next(new Entry(Content.DISK, index)::equals).isEmpty()) {
+            throw missing();
+        }
+
         ConfinedDisk copy = ConfinedDisk.in(work.directory());
         Path file = ArchiveFormat.extract(archive.content(), copy.file());
         if (archive.hasChanges()) {
@@ -76,6 +77,17 @@ record ArchivedFiles(ArchiveRequest.FileSink wanted, ArchiveWorkspace work) {
     /** Returns where a disk is mounted, with a final slash. */
     private static String mountOf(JsonNode disk) {
         return disk.path("path").asString("").replaceFirst("/?$", "/");
+    }
+
+    private void copyFromRoot(ArchiveReader archive, OutputStream to) throws IOException {
+        var files = new RootFiles(work.directory());
+        for (Optional<Entry> next = archive.next(); next.isPresent(); next = archive.next()) {
+            files.take(next.get(), archive);
+        }
+        Path merged = files.merged().orElseThrow(this::missing);
+        try (var root = new TarArchiveInputStream(new BufferedInputStream(Files.newInputStream(merged)))) {
+            copyFromRoot(root, to);
+        }
     }
 
     private void copyFromRoot(TarArchiveInputStream root, OutputStream to) throws IOException {

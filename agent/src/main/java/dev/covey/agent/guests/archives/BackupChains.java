@@ -7,13 +7,17 @@ import dev.covey.agent.guests.volumes.ChangeFile;
 import dev.covey.agent.guests.volumes.DiskFiles;
 import dev.covey.agent.guests.volumes.SnapshotMoment;
 import dev.covey.agent.guests.volumes.VolumeStore;
+import dev.covey.pki.Sha256Digests;
+import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.runtime.task.CloseStack;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.ArchiveRequest.Series;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +30,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Follows the changes to volumes since their backups. A <i>chain</i> is a backup that has read everything, with the
- * later ones that each add the changes. Nothing of this is stored, so a new agent begins new chains. Thread-safe.
+ * later ones that each add the changes. Nothing of this outlasts the agent, so a new one begins new chains.
+ * Thread-safe.
  */
 final class BackupChains {
     private static final Logger LOG = LoggerFactory.getLogger(BackupChains.class);
@@ -38,6 +43,7 @@ final class BackupChains {
     private static final long MIN_SPARE_BYTES = 64L << 20;
 
     private final VolumeStore store;
+    private final Path rootIndexes;
     private final Clock clock;
 
     /** By version. Guarded by this. */
@@ -56,7 +62,8 @@ final class BackupChains {
     }
 
     /** One backup, with a cursor for the changes to each volume since it was read. */
-    record Link(String series, String version, List<String> copies, List<ChangeTracker.Cursor> cursors, Chain chain)
+    record Link(
+            String series, String version, List<VolumeItem> volumes, List<ChangeTracker.Cursor> cursors, Chain chain)
             implements AutoCloseable {
         @Override
         public void close() {
@@ -64,7 +71,8 @@ final class BackupChains {
         }
     }
 
-    BackupChains(VolumeStore store, Clock clock) {
+    BackupChains(VolumeStore store, Path rootIndexes, Clock clock) {
+        this.rootIndexes = rootIndexes;
         this.store = store;
         this.clock = clock;
     }
@@ -98,6 +106,29 @@ final class BackupChains {
         links.put(link.version(), link);
     }
 
+    synchronized Optional<Link> find(String version) {
+        return Optional.ofNullable(links.get(version));
+    }
+
+    /** Makes the next backup in a series read everything. */
+    synchronized void end(String series) {
+        drop(link -> link.series().equals(series));
+    }
+
+    /** Returns the file that describes a container's own files as a backup has them. It need not exist. */
+    Path rootIndex(Link link) {
+        return rootIndexes.resolve(Sha256Digests.hex(link.version()));
+    }
+
+    /** Gives the backup with this version such a file, if it exists and later backups can build on that one. */
+    synchronized void keepRootIndex(String version, Path index) throws IOException {
+        Optional<Link> link = find(version);
+        if (link.isPresent() && Files.exists(index)) {
+            Files.createDirectories(rootIndexes);
+            Files.copy(index, rootIndex(link.get()), StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
     /**
      * Returns the earlier backup that the next one should build on, and stops following all others of these volumes in
      * the series.
@@ -126,8 +157,8 @@ final class BackupChains {
 
     private synchronized Optional<Link> keepNewest(Series series, List<String> copies) {
         drop(link -> clock.since(link.chain().began()).compareTo(MAX_AGE) >= 0);
-        Predicate<Link> same =
-                link -> link.series().equals(series.getName()) && link.copies().equals(copies);
+        Predicate<Link> same = link ->
+                link.series().equals(series.getName()) && copies(link.volumes()).equals(copies);
         Optional<Link> newest = series.getEarlierList().stream()
                 .flatMap(version -> Optional.ofNullable(links.get(version)).stream())
                 .filter(same)
@@ -139,6 +170,7 @@ final class BackupChains {
     private void drop(Predicate<Link> unwanted) {
         for (Link link : links.values().stream().filter(unwanted).toList()) {
             links.remove(link.version());
+            SecretFile.delete(rootIndex(link));
             link.close();
         }
     }
@@ -208,7 +240,7 @@ final class BackupChains {
     }
 
     private static Link link(Series series, List<VolumeItem> volumes, List<ChangeTracker.Cursor> cursors, Chain chain) {
-        return new Link(series.getName(), series.getVersion(), copies(volumes), cursors, chain);
+        return new Link(series.getName(), series.getVersion(), volumes, cursors, chain);
     }
 
     private static List<String> copies(List<VolumeItem> volumes) {

@@ -30,8 +30,8 @@ final class BackupLayers {
 
     private static final int MAX_VERSION_BYTES = 64;
     private static final Pattern ACCEPTED = Pattern.compile(
-            "disk-(?<changed>[0-9]{1,4})\\.0+\\.changes|disk-[0-9]{1,4}\\.uefi|container\\.json|root\\.tar");
-    private static final Pattern KEPT = Pattern.compile("base\\.tar|disk-[0-9]{1,4}\\.[0-9]+\\.changes");
+            "disk-(?<changed>[0-9]{1,4})\\.0+\\.changes|disk-[0-9]{1,4}\\.uefi|container\\.json|root\\.tar|root\\.update\\.(list|tar)");
+    private static final Pattern KEPT = Pattern.compile("base\\.tar|root\\.tar|disk-[0-9]{1,4}\\.[0-9]+\\.changes");
 
     private final InputStream archive;
     private final TarArchiveInputStream tar;
@@ -81,17 +81,20 @@ final class BackupLayers {
             throw malformed();
         }
         copyEntry(directory.resolve(ArchiveFormat.MANIFEST_BEFORE_CHANGES));
+        int placeholders = kept.size();
         for (String name = ArchiveFormat.next(tar); !name.isEmpty(); name = ArchiveFormat.next(tar)) {
             Matcher entry = ACCEPTED.matcher(name);
             if (!entry.matches()) {
                 throw malformed();
             }
             String disk = entry.group("changed");
-            copyEntry(directory.resolve(
-                    disk == null ? name : ArchiveFormat.changes(Integer.parseInt(disk), kept.size())));
+            Path file =
+                    directory.resolve(disk == null ? name : ArchiveFormat.changes(Integer.parseInt(disk), kept.size()));
+            placeholders -= Files.deleteIfExists(file) ? 1 : 0;
+            copyEntry(file);
         }
         archive.transferTo(OutputStream.nullOutputStream()); // the checksum is at the end
-        return kept.size();
+        return placeholders;
     }
 
     private void copyEntry(Path file) throws IOException {

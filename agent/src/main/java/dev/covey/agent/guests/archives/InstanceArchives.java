@@ -3,6 +3,7 @@ package dev.covey.agent.guests.archives;
 import dev.covey.agent.guests.changes.UnknownChangesException;
 import dev.covey.agent.guests.docker.DockerEngine;
 import dev.covey.agent.guests.docker.RootCopy;
+import dev.covey.agent.guests.docker.RootUpdate;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceReconciler;
 import dev.covey.agent.guests.volumes.SnapshotMoment;
@@ -25,8 +26,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,12 +64,33 @@ record InstanceArchives(
         }
     }
 
+    /**
+     * Returns how many bytes of the backup with this version differ from its volumes, although no write explains that.
+     * Empty if the writes since that backup are unknown.
+     */
+    OptionalLong compare(String version, InputStream backup) throws IOException {
+        Optional<BackupChains.Link> link = chains.find(version);
+        if (link.isEmpty()) {
+            return OptionalLong.empty();
+        }
+        try {
+            long differing = new BackupComparison(volumes, link.get()).differingBytes(backup);
+            if (differing > 0) {
+                chains.end(link.get().series());
+            }
+            return OptionalLong.of(differing);
+        } catch (UnknownChangesException _) {
+            return OptionalLong.empty();
+        }
+    }
+
     /** One archive. For one thread. */
     private final class Reading implements Closeable {
         private final InstanceSource source;
         private final Path scratch;
         private final List<VolumeItem> disks;
         private final boolean container;
+        private final RootFiles root;
         private Optional<VolumeStore.TemporarySnapshot> snapshot = Optional.empty();
 
         /** Follows the writes while the volumes themselves are read. */
@@ -75,6 +99,7 @@ record InstanceArchives(
         Reading(InstanceSource source, Path scratch) throws IOException {
             this.source = source;
             this.scratch = scratch;
+            root = new RootFiles(scratch);
             disks = assignedVolumes();
             container = instance().filter(item -> !item.hasMachine()).isPresent();
         }
@@ -154,9 +179,16 @@ record InstanceArchives(
             List<Path> files = IntStream.range(0, disks.size())
                     .mapToObj(index -> scratch.resolve(ArchiveFormat.changes(index, 0)))
                     .toList();
+            Capture changes = moment -> chains.collect(parent, source.getSeries(), disks, files, moment);
             try {
-                atOneMoment(moment -> chains.collect(parent, source.getSeries(), disks, files, moment));
+                if (!container || !withChangedFiles(chains.rootIndex(parent), changes)) {
+                    if (disks.isEmpty()) {
+                        return Optional.empty();
+                    }
+                    atOneMoment(changes);
+                }
             } catch (UnknownChangesException e) {
+                Files.deleteIfExists(root.update().changed());
                 LOG.info("a backup reads all data, because the changes are no longer known");
                 return Optional.empty();
             }
@@ -176,30 +208,45 @@ record InstanceArchives(
             return entries(ArchiveFormat::disk, files);
         }
 
-        /** Captures the volumes, and writes a container's configuration and its own files. */
+        /** Captures the volumes, and writes all of a container's own files. */
         private void atOneMoment(Capture capture) throws IOException, InstanceException {
-            Path root = scratch.resolve(ArchiveFormat.ROOT);
-            if (container) {
-                Files.write(
-                        scratch.resolve(ArchiveFormat.CONFIGURATION),
-                        containers.roots().configuration(source.getId()));
+            if (!container) {
+                capture.take(SnapshotMoment.ALONE);
+                return;
             }
-            if (container && source.getOwnDiskHasData()) {
-                try (RootCopy copy = new RootCopy(containers, source.getId(), root, tasks)) {
+            Path index = scratch.resolve("index");
+            try (RootCopy copy = new RootCopy(containers, source.getId(), root.copy(), tasks)) {
+                if (source.getOwnDiskHasData() || source.hasSeries()) {
                     copy.begin();
+                }
+                if (source.getOwnDiskHasData()) {
                     capture.take(copy);
                     copy.finish();
+                } else {
+                    copy.finishWithoutPause();
+                    capture.take(SnapshotMoment.ALONE);
                 }
-            } else {
-                if (container) {
-                    containers.roots().export(source.getId(), root);
-                }
-                capture.take(SnapshotMoment.ALONE);
+                copy.writeIndex(index);
             }
-            var _ = assignedVolumes(); // they may have changed meanwhile
+            chains.keepRootIndex(source.getSeries().getVersion(), index);
         }
 
-        private Map<String, Path> entries(IntFunction<String> name, List<Path> ofDisks) throws IOException {
+        /** The same with those that have changed since the copy in an index. Does nothing unless it returns true. */
+        private boolean withChangedFiles(Path index, Capture capture) throws IOException, InstanceException {
+            try (var update =
+                    new RootUpdate(containers, source.getId(), root.update(), source.getOwnDiskHasData(), tasks)) {
+                if (!update.begin(index)) {
+                    return false;
+                }
+                capture.take(update);
+            }
+            chains.keepRootIndex(source.getSeries().getVersion(), index);
+            return true;
+        }
+
+        private Map<String, Path> entries(IntFunction<String> name, List<Path> ofDisks)
+                throws IOException, InstanceException {
+            var _ = assignedVolumes(); // they may have changed meanwhile
             Map<String, Path> entries = new LinkedHashMap<>();
             for (int index = 0; index < disks.size(); index++) {
                 entries.put(name.apply(index), ofDisks.get(index));
@@ -210,7 +257,15 @@ record InstanceArchives(
                 }
             }
             if (container) {
-                List.of(ArchiveFormat.CONFIGURATION, ArchiveFormat.ROOT)
+                Files.write(
+                        scratch.resolve(ArchiveFormat.CONFIGURATION),
+                        containers.roots().configuration(source.getId()));
+                Stream.of(
+                                ArchiveFormat.CONFIGURATION,
+                                ArchiveFormat.ROOT,
+                                ArchiveFormat.ROOT_OUTDATED,
+                                ArchiveFormat.ROOT_CHANGED)
+                        .filter(own -> Files.exists(scratch.resolve(own)))
                         .forEach(own -> entries.put(own, scratch.resolve(own)));
             }
             return entries;

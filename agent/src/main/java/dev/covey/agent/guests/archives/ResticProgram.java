@@ -62,7 +62,7 @@ record ResticProgram(RepositoryAccess access, ArchiveWorkspace work, Path cache,
         repeatable.mark(UNREAD_INPUT_BYTES);
         return whenUnlocked(() -> {
             repeatable.reset();
-            try (ArchiveProgram restic = work.start(command(arguments))) {
+            try (ArchiveProgram restic = work.start(command(arguments)).withLargePipes()) {
                 byte[] buffer = new byte[ArchiveFormat.BLOCK_BYTES];
                 for (int count = repeatable.read(buffer); count >= 0; count = repeatable.read(buffer)) {
                     write(restic, buffer, count);
@@ -85,7 +85,7 @@ record ResticProgram(RepositoryAccess access, ArchiveWorkspace work, Path cache,
 
     /** Starts a command that takes no lock, and returns its output, which ends with an exception unless it succeeds. */
     InputStream open(List<String> arguments) throws IOException {
-        return work.start(command(arguments)).output();
+        return work.start(command(arguments)).withLargePipes().output();
     }
 
     private byte[] whenUnlocked(Attempt attempt) throws IOException {

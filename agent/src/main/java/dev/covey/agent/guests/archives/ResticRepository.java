@@ -44,6 +44,9 @@ record ResticRepository(ResticProgram restic) {
     /** restic also saves an input that ends early, so a backup counts only once it has this tag. */
     private static final String COMPLETE = "complete";
 
+    /** restic exits with 0 also if it could not tag a snapshot. */
+    private static final Pattern TAGGED = Pattern.compile("modified (tags on )?1 snapshot");
+
     /** What a new file system has, and what an interrupted {@code restic init} leaves. */
     private static final Set<String> HARMLESS = Set.of("lost+found", "data", "index", "keys", "locks", "snapshots");
 
@@ -171,12 +174,11 @@ record ResticRepository(ResticProgram restic) {
     /** Tags only this snapshot, because an earlier attempt may have left a broken one with the same id. */
     private long complete(JsonNode summary) throws IOException {
         String id = summary.path("snapshot_id").asString("");
-        restic.run("tag", "--no-lock", "--add", COMPLETE, id);
-        if (Json.readTree(restic.run("snapshots", "--no-lock", "--json", "--tag", "covey," + COMPLETE))
-                .valueStream()
-                .noneMatch(snapshot -> snapshot.path("original").asString("").startsWith(id))) {
+        if (!TAGGED.matcher(new String(restic.run("tag", "--no-lock", "--add", COMPLETE, id), StandardCharsets.UTF_8))
+                .find()) {
             throw notSaved();
         }
+
         return summary.path("data_added").asLong(0);
     }
 
@@ -260,7 +262,7 @@ record ResticRepository(ResticProgram restic) {
                 .toList();
         if (!unwanted.isEmpty()) {
             forget(unwanted);
-            tidy(unwanted.stream().map(Snapshot::owner).toList(), true);
+            tidy(unwanted.stream().map(Snapshot::owner).toList());
         }
     }
 
@@ -268,7 +270,7 @@ record ResticRepository(ResticProgram restic) {
     void retain(RepositoryRequest.Retention rules) throws IOException {
         List<String> words = new ArrayList<>(List.of(
                 "forget",
-                "--json",
+                "--quiet",
                 "--group-by=host",
                 "--tag=covey," + COMPLETE,
                 "--keep-last=" + rules.getLast(),
@@ -277,17 +279,17 @@ record ResticRepository(ResticProgram restic) {
                 "--keep-weekly=" + rules.getWeekly(),
                 "--keep-monthly=" + rules.getMonthly()));
         rules.getInstancesList().forEach(owner -> words.add("--host=" + owner));
-        boolean forgotten = Json.readTree(restic.run(words))
-                .valueStream()
-                .anyMatch(group -> !group.path("remove").isEmpty());
-        tidy(rules.getInstancesList(), forgotten);
+        restic.run(words);
+        if (!rules.getLeavesData()) {
+            tidy(rules.getInstancesList());
+        }
     }
 
     /**
      * Deletes the interrupted backups of some owners and the parts that none of their backups needs, and frees the
      * space. Parts go after their backups, so that no listed backup ever lacks one.
      */
-    private void tidy(List<String> owners, boolean forgotten) throws IOException {
+    private void tidy(List<String> owners) throws IOException {
         List<String> ofParts = owners.stream()
                 .flatMap(owner -> BackupOwners.ofParts(owner).stream())
                 .toList();
@@ -303,7 +305,7 @@ record ResticRepository(ResticProgram restic) {
                 .toList();
         if (!unwanted.isEmpty()) {
             forget(unwanted, "--prune");
-        } else if (forgotten) {
+        } else {
             restic.run("prune", "--quiet");
         }
     }

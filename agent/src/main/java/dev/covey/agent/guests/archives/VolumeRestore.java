@@ -13,7 +13,7 @@ import java.util.Optional;
 final class VolumeRestore {
     private final VolumeStore store;
     private final Targets targets;
-    private final Path root;
+    private final RootFiles root;
     private final List<Optional<VolumeItem>> filled = new ArrayList<>();
     private byte[] configuration = new byte[0];
 
@@ -24,16 +24,20 @@ final class VolumeRestore {
         Optional<VolumeItem> await(int disk) throws IOException;
     }
 
-    VolumeRestore(VolumeStore store, Targets targets, Path root) {
+    VolumeRestore(VolumeStore store, Targets targets, RootFiles root) {
         this.store = store;
         this.targets = targets;
         this.root = root;
     }
 
     /** Reads the rest of an archive, and returns how many disks it has. */
-    int from(ArchiveReader archive) throws IOException {
+    int from(ArchiveReader archive, boolean onlyDisks) throws IOException {
         for (Optional<ArchiveReader.Entry> next = archive.next(); next.isPresent(); next = archive.next()) {
-            take(next.get(), archive);
+            if (!onlyDisks || next.get().disk() >= 0) {
+                take(next.get(), archive);
+            } else if (archive.isPastDisks(next.get())) {
+                break;
+            }
         }
         return filled.size();
     }
@@ -60,9 +64,9 @@ final class VolumeRestore {
                 }
             }
             case CONFIGURATION -> configuration = archive.content().readNBytes(ArchiveFormat.MAX_JSON_BYTES);
-            case ROOT -> {
+            case ROOT, ROOT_OUTDATED, ROOT_CHANGED -> {
                 if (configuration.length > 0) {
-                    var _ = ArchiveFormat.extract(archive.content(), root);
+                    root.take(entry, archive);
                 }
             }
         }

@@ -11,6 +11,8 @@ import java.lang.ProcessBuilder.Redirect;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -170,6 +172,23 @@ final class ContainerFiles implements AutoCloseable {
         } catch (NumberFormatException | IndexOutOfBoundsException e) {
             throw new IOException("find printed something unexpected", e);
         }
+    }
+
+    /** Returns whether own files of a paused container exist, and none of their parents has become a symlink. */
+    boolean areReachable(SortedSet<String> names) {
+        try {
+            return names.stream()
+                    .allMatch(name -> Files.isDirectory(onWorker(parent(name)), LinkOption.NOFOLLOW_LINKS)
+                            && Files.exists(onWorker(name), LinkOption.NOFOLLOW_LINKS));
+        } catch (InvalidPathException _) {
+            return false;
+        }
+    }
+
+    private Path onWorker(String name) {
+        String mount = mountOf(name);
+        String within = name.substring(mount.length());
+        return Path.of(trees.get(mount) + "/./" + within);
     }
 
     /**

@@ -1,6 +1,8 @@
 package dev.covey.agent.guests.docker;
 
 import java.io.BufferedInputStream;
+import java.io.DataInput;
+import java.io.DataOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -41,6 +44,9 @@ final class RootChanges implements AutoCloseable {
 
     /** The files that {@link #writeChangedFiles} has written again, or has found to be deleted. */
     private final Set<String> outdated = new HashSet<>();
+
+    /** What {@link #changedBytes} has last found, if it has seen all files. */
+    private Optional<Difference> recent = Optional.empty();
 
     /** How the files differ from the export. */
     private final class Difference {
@@ -103,10 +109,33 @@ final class RootChanges implements AutoCloseable {
         }
     }
 
+    /** Writes what it knows of the export, so that {@link #readFrom} can go on from the result of {@link #merge}. */
+    void writeTo(DataOutput index) throws IOException {
+        outdated.forEach(name -> exported.put(name, UNKNOWN));
+        index.writeInt(exported.size());
+        for (Map.Entry<String, Long> file : exported.entrySet()) {
+            index.writeUTF(file.getKey());
+            index.writeLong(file.getValue());
+            index.writeUTF(links.getOrDefault(file.getKey(), ""));
+        }
+    }
+
+    /** Takes the place of {@link #beforeExport} and {@link #afterExport}, for an earlier export. */
+    void readFrom(DataInput index) throws IOException {
+        for (int left = index.readInt(); left > 0; left--) {
+            String name = index.readUTF();
+            exported.put(name, index.readLong());
+            String target = index.readUTF();
+            if (!target.isEmpty()) {
+                links.put(name, target);
+            }
+        }
+    }
+
     /** Returns the size of the files that have changed so far. */
     long changedBytes() throws IOException {
         Difference difference = new Difference();
-        var _ = files.scan(difference::add);
+        recent = files.scan(difference::add) ? Optional.of(difference) : Optional.empty();
         return difference.bytes;
     }
 
@@ -120,14 +149,34 @@ final class RootChanges implements AutoCloseable {
 
     /** Writes a tar file of the changed files, for {@link #merge}. The container must be paused. */
     void writeChangedFiles(Path file) throws IOException {
-        Difference difference = finalDifference();
+        archive(toArchive(finalDifference()), file);
+    }
+
+    /** The same for those that {@link #changedBytes} has found, which needs no scan while the container is paused. */
+    void writeRecentlyChangedFiles(Path file) throws IOException {
+        Optional<NavigableSet<String>> names = recent.map(this::toArchive).filter(files::areReachable);
+        archive(names.isPresent() ? names.get() : toArchive(finalDifference()), file);
+    }
+
+    /** Returns the files of the export that are deleted, or that the changed files replace. */
+    Set<String> outdated() {
+        return Set.copyOf(outdated);
+    }
+
+    private NavigableSet<String> toArchive(Difference difference) {
+        outdated.clear();
         outdated.addAll(difference.changed);
         outdated.addAll(difference.deleted);
+
         // In an overlay, a hard link keeps its stamp when the file that it names is replaced.
         Stream<String> orphans =
                 links.keySet().stream().filter(link -> outdated.contains(links.get(link)) && !outdated.contains(link));
         NavigableSet<String> names = withParents(Stream.concat(difference.changed.stream(), orphans));
         outdated.addAll(names);
+        return names;
+    }
+
+    private void archive(NavigableSet<String> names, Path file) throws IOException {
         try (TarArchiveOutputStream tar = ContainerRoots.createTar(file)) {
             files.archive(names, Path.of(file + ".list"), tar);
         }
@@ -140,7 +189,7 @@ final class RootChanges implements AutoCloseable {
     }
 
     /** Writes the export with the changed files. Those come last, so that the rest is where it was in other copies. */
-    void merge(Path export, Path changedFiles, Path to) throws IOException {
+    static void merge(Path export, Set<String> outdated, Path changedFiles, Path to) throws IOException {
         try (TarArchiveOutputStream tar = ContainerRoots.createTar(to)) {
             copy(export, outdated, tar);
             copy(changedFiles, Set.of(), tar);

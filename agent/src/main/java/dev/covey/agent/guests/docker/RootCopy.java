@@ -6,8 +6,12 @@ import dev.covey.agent.guests.volumes.SnapshotMoment;
 import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -115,7 +119,29 @@ public final class RootCopy implements SnapshotMoment, AutoCloseable {
                     "The container started while it was copied. Stop it first if it keeps restarting.");
         }
         if (changes != null) {
-            changes.merge(firstPass, changedFiles, file);
+            RootChanges.merge(firstPass, changes.outdated(), changedFiles, file);
+        }
+    }
+
+    /** Takes the place of {@link #around} and {@link #finish}, for files that need not be from one moment. */
+    public void finishWithoutPause() throws InstanceException, IOException {
+        if (changes == null) {
+            engine.roots().export(instance, file);
+        } else {
+            Files.move(firstPass, file, StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
+    /** Describes the finished copy in a file, from which a {@link RootUpdate} can go on, if that is possible. */
+    public void writeIndex(Path index) throws IOException {
+        if (changes == null && wasRunning()) {
+            return;
+        }
+        try (var out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(index)))) {
+            out.writeUTF(RootUpdate.endOf(container));
+            if (changes != null) {
+                changes.writeTo(out);
+            }
         }
     }
 

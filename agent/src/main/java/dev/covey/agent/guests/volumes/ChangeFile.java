@@ -54,9 +54,14 @@ public final class ChangeFile implements Closeable {
     /** Writes the content of such a file into a disk that has its final size, and syncs the disk. */
     public static void apply(InputStream changes, Path disk) throws IOException {
         try (DiskWriter writer = new DiskWriter(disk)) {
-            RangeStream.read(new DataInputStream(changes), DiskFiles.size(disk), writer);
+            read(changes, DiskFiles.size(disk), writer);
             writer.sync();
         }
+    }
+
+    /** Passes on the content of such a file, which belongs to a disk of this size. */
+    public static void read(InputStream changes, long size, DiskSink sink) throws IOException {
+        RangeStream.read(new DataInputStream(changes), size, sink);
     }
 
     @Override

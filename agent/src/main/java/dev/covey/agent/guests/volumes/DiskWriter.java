@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 
 /** Writes ranges into a file or block device in place. Zeros become holes where possible. For one thread. */
-final class DiskWriter implements DiskSink, Closeable {
+public final class DiskWriter implements DiskSink, Closeable {
     /** Gigabytes in the page cache would make the syncs of all guests on the same disk wait. */
     private static final int WRITEBACK_BYTES = 8 << 20;
 
@@ -17,7 +17,7 @@ final class DiskWriter implements DiskSink, Closeable {
     private final SparseFile holes;
     private long cachedBytes;
 
-    DiskWriter(Path disk) throws IOException {
+    public DiskWriter(Path disk) throws IOException {
         file = FileChannel.open(disk, StandardOpenOption.READ, StandardOpenOption.WRITE);
         try {
             holes = new SparseFile(disk, true);
@@ -54,7 +54,7 @@ final class DiskWriter implements DiskSink, Closeable {
     }
 
     /** Returns once all that was written is durable. */
-    void sync() throws IOException {
+    public void sync() throws IOException {
         file.force(true);
     }
 

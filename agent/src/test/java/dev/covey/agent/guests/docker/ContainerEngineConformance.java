@@ -16,6 +16,7 @@ import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.ReadLog;
 import dev.covey.wire.v1.RunCommand;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -365,6 +366,57 @@ abstract class ContainerEngineConformance {
         assertThat(run("there", "cat /count")).isEqualTo(counted.getFirst());
         assertThat(run("there", "echo $(($(cat /count) - $(cat /data/sub/count)))"))
                 .isIn("0\n", "1\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUpdateOfACopyHasOnlyTheChangesAndGivesTheSameFiles(boolean atOneMoment) throws Exception {
+        start(instance("here", IDLE).build());
+        run(
+                "here",
+                "ln /app/same /app/twin; ln -s dir /app/link; mkdir /app/dir; : >/app/dir/a; head -c 2000000 /dev/urandom >/big");
+        Path root = directory.resolve("root.tar");
+        Path index = directory.resolve("index");
+        var files =
+                new RootUpdate.UpdateFiles(directory.resolve("root.update.tar"), directory.resolve("root.update.list"));
+        try (RootCopy copy = new RootCopy(engine(), "here", root, tasks)) {
+            copy.begin();
+            run("here", "echo brief >/app/brief");
+            copy.around(() -> {});
+            copy.finish();
+            copy.writeIndex(index);
+        }
+        run("here", "cd /app; rm -r brief gone old same; echo file >old; echo é >é; chmod 4711 mode; ln -s /etc out");
+        run("here", "cd /app; rm link; mkdir link; echo new >link/a");
+        String listing = "cd /; find app -exec stat -c '%n %F %u:%g %a' {} + | sort; cat app/twin app/é; md5sum big";
+        String expected = run("here", listing);
+
+        try (var update = new RootUpdate(engine(), "here", files, atOneMoment, tasks)) {
+            assertThat(update.begin(index)).isTrue();
+            update.around(() -> {});
+        }
+        assertThat(Files.size(files.changed())).isLessThan(100_000);
+        if (atOneMoment) {
+            files.applyTo(root);
+        } else {
+            applyAsTheGuideSays();
+        }
+
+        engine().roots().load("there", root, engine().roots().configuration("here"));
+        InstanceItem there = instance("there", IDLE).build();
+        engine().createFromRoot(there);
+        engine().start(there);
+        assertThat(run("there", listing)).isEqualTo(expected);
+    }
+
+    private void applyAsTheGuideSays() throws IOException, InterruptedException {
+        String guide = Files.readString(Path.of(System.getProperty("covey.root", ".."), "docs/backups.md"));
+        String steps = guide.replaceFirst("(?s).*python3 - <<'END'\n(.*?)END\n.*", "$1");
+        assertThat(new ProcessBuilder("python3", "-c", steps)
+                        .directory(directory.toFile())
+                        .start()
+                        .waitFor())
+                .isZero();
     }
 
     @Test

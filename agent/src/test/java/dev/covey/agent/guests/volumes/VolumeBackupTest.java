@@ -19,6 +19,7 @@ import dev.covey.wire.v1.RepositoryRequest;
 import dev.covey.wire.v1.StoredBackup;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -163,6 +164,34 @@ final class VolumeBackupTest extends MountedVolumesFixture {
                 .isEqualTo(tracked ? "1" : "2");
 
         assertBothWaysRestoreTheVolumes();
+    }
+
+    @Test
+    void aComparisonExcusesTrackedWritesAndFindsAnyOther() throws Exception {
+        backUp();
+        run(SCATTERED_WRITES + "; rm log/old; sync -f log; fstrim log");
+        backUp();
+        run("head -c 1M /dev/urandom >data/later; sync -f data");
+        assertThat(compare()).hasValue(0L);
+
+        try (var disk = new RandomAccessFile(a.path(volumes().getFirst()).toFile(), "rw")) {
+            disk.seek(size - 4096);
+            disk.write(1);
+        }
+        assertThat(compare()).hasValue(512L);
+        assertThat(compare()).as("the next backup reads everything").isEmpty();
+    }
+
+    private Optional<Long> compare() throws IOException, TaskException {
+        var request = ArchiveRequest.newBuilder()
+                .setBackup(ArchiveRequest.BackupSource.newBuilder()
+                        .setRepository(repository)
+                        .setId(saved.getFirst()))
+                .setCompare(ArchiveRequest.ComparisonSink.newBuilder().setVersion(saved.getFirst()));
+        return TestWorker.ask(agent, NodeRequest.newBuilder().setArchive(request), () -> {}).stream()
+                .filter(ArchiveReply::hasDifferingBytes)
+                .map(ArchiveReply::getDifferingBytes)
+                .findFirst();
     }
 
     /** restic then reads the placeholder, whose zeros must never count as a backup. */
