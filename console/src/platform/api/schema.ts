@@ -188,6 +188,7 @@ export interface Backups {
   excluded: string[];
   endpoint?: string;
   region?: string;
+  second?: SecondDestination;
   lastGoodAt?: string;
   nextAt?: string;
   error: string;
@@ -195,6 +196,7 @@ export interface Backups {
     name: string;
     savedAt: string;
     bytes: number;
+    place: string;
   }[];
 }
 
@@ -340,7 +342,7 @@ export interface Cluster {
   address?: Address;
   acme?: Acme;
   status: {
-    state: "Provisioning" | "Active" | "Degraded" | "Unavailable" | "Archived";
+    state: "Provisioning" | "Active" | "Degraded" | "Stopped" | "Unavailable" | "Archived";
     why: string;
     warnings: string[];
   };
@@ -667,6 +669,7 @@ export interface CreateClusterRequest {
     maxUnavailable?: number;
   };
   rebalance?: boolean;
+  stopped?: boolean;
   dnsName?: string;
   createBastion?: boolean;
   bastionImage?: string;
@@ -894,6 +897,7 @@ export interface CreateJobRequest {
   runTimeoutSeconds?: number;
   networkGroups?: string[];
   internalOnly?: boolean;
+  stopped?: boolean;
 }
 
 export interface CreateJoinStringRequest {
@@ -1055,6 +1059,7 @@ export interface CreateServiceRequest {
     maxUnavailable?: number;
   };
   rebalance?: boolean;
+  stopped?: boolean;
   dnsName?: string;
   createBastion?: boolean;
   bastionImage?: string;
@@ -1404,6 +1409,7 @@ export interface Elastic {
     deadline: string | null;
   };
   rebalance: boolean;
+  stopped: boolean;
   dnsName: string;
   publishedName: string;
   stack: {
@@ -2608,7 +2614,7 @@ export interface Project {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
-  state: "Updating" | "Active" | "Degraded" | "Failed";
+  state: "Updating" | "Active" | "Stopped" | "Degraded" | "Failed";
   why: string;
   version: number;
   source: string;
@@ -2619,7 +2625,7 @@ export interface Project {
     resourceName: string;
     type: string;
     image: string;
-    state: "Provisioning" | "Active" | "Degraded" | "Unavailable" | "Archived";
+    state: "Provisioning" | "Active" | "Degraded" | "Stopped" | "Unavailable" | "Archived";
     why: string;
     healthy: number;
     size: number;
@@ -2810,6 +2816,7 @@ export interface Repository {
     keepMonthly: number;
   };
   nextAt?: string;
+  secondary: boolean;
   error: string;
   verifyError: string;
 }
@@ -2853,9 +2860,23 @@ export interface RestoreFromTrashRequest {
   name?: string | null;
 }
 
+export interface RestoreInstanceRequest {
+  backup?: string | null;
+  repository?: string | null;
+}
+
 export interface RestoreProjectRequest {
   backup?: string | null;
   repository?: string | null;
+  inPlace?: boolean | null;
+  stopped?: boolean | null;
+}
+
+export interface RestoreVolumeRequest {
+  backup?: string | null;
+  repository?: string | null;
+  name?: string | null;
+  inPlace?: boolean | null;
 }
 
 export interface RestoredFromTrash {
@@ -2948,6 +2969,12 @@ export interface ScheduleRepositoryRequest {
   keepWeekly?: number | null;
   keepMonthly?: number | null;
   labels?: Record<string, string | null>;
+}
+
+export interface SecondDestination {
+  to: string;
+  endpoint?: string;
+  region?: string;
 }
 
 export interface Secret {
@@ -3166,6 +3193,7 @@ export interface SimulateScalingRequest {
     maxUnavailable?: number;
   };
   rebalance?: boolean;
+  stopped?: boolean;
   dnsName?: string;
   createBastion?: boolean;
   bastionImage?: string;
@@ -3389,6 +3417,7 @@ export interface Trash {
     | "replaced"
     | "rollback"
     | "newImage"
+    | "backupRestore"
     | "migration"
     | "failover"
     | "clusterRestore";
@@ -3447,6 +3476,13 @@ export interface UpdateBackupScheduleRequest {
   region?: string | null;
   accessKey?: string | null;
   secretKey?: string | null;
+  second?: {
+    to?: string | null;
+    endpoint?: string | null;
+    region?: string | null;
+    accessKey?: string | null;
+    secretKey?: string | null;
+  } | null;
 }
 
 export interface UpdateClusterRequest {
@@ -3555,6 +3591,7 @@ export interface UpdateClusterRequest {
     maxUnavailable?: number;
   };
   rebalance?: boolean;
+  stopped?: boolean;
   dnsName?: string;
   createBastion?: boolean;
   bastionImage?: string;
@@ -3770,6 +3807,7 @@ export interface UpdateJobRequest {
   runTimeoutSeconds?: number;
   networkGroups?: string[];
   internalOnly?: boolean;
+  stopped?: boolean;
 }
 
 export interface UpdateKeypairRequest {
@@ -3957,6 +3995,7 @@ export interface UpdateServiceRequest {
     maxUnavailable?: number;
   };
   rebalance?: boolean;
+  stopped?: boolean;
   dnsName?: string;
   createBastion?: boolean;
   bastionImage?: string;
@@ -5761,6 +5800,20 @@ export interface Paths {
       answer: ReadableStream;
     };
   };
+  "instances/{instance}:restore": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: RestoreInstanceRequest;
+      answer: Operation;
+    };
+  };
+  "volumes/{volume}:restore": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: RestoreVolumeRequest;
+      answer: Operation;
+    };
+  };
   "/v1/clusters/{name}/{id}:simulate": {
     POST: { body: SimulateScalingRequest; answer: Simulation };
   };
@@ -6000,6 +6053,9 @@ export interface Paths {
       answer: Operation;
     };
   };
+  "projects/{project}:start": {
+    POST: { answer: Operation };
+  };
   "projects/{project}/uploads": {
     POST: { body: ProjectUploadRequest; answer: ProjectUpload };
   };
@@ -6146,6 +6202,8 @@ export interface Requests {
   ScheduleRepositoryRequest: ScheduleRepositoryRequest;
   SaveInstancesRequest: SaveInstancesRequest;
   BackupFileRequest: BackupFileRequest;
+  RestoreInstanceRequest: RestoreInstanceRequest;
+  RestoreVolumeRequest: RestoreVolumeRequest;
   SimulateScalingRequest: SimulateScalingRequest;
   RollbackRequest: RollbackRequest;
   StartRunRequest: StartRunRequest;
@@ -6639,6 +6697,11 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: true,
       description: "Whether instances are moved to keep them spread over zones and workers.",
     },
+    "stopped": {
+      type: "boolean",
+      default: false,
+      description: "Whether it runs no instance and no command. It keeps its settings and its volumes.",
+    },
     "dnsName": {
       type: "string",
       default: "",
@@ -7091,6 +7154,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "rebalance": {
       type: "boolean",
       description: "Whether instances are moved to keep them spread over zones and workers.",
+    },
+    "stopped": {
+      type: "boolean",
+      description: "Whether it runs no instance and no command. It keeps its settings and its volumes.",
     },
     "dnsName": {
       type: "string",
@@ -7788,6 +7855,17 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "region": {"type":"string","description":"For a bucket: its region."},
     "accessKey": {"type":"string","description":"For a bucket: the id of the access key."},
     "secretKey": {"type":"string","description":"For a bucket: the secret key."},
+    "second.to": {
+      type: "string",
+      description: "A directory on the active master, or s3://BUCKET/PREFIX; empty removes the second destination.",
+    },
+    "second.endpoint": {
+      type: "string",
+      description: "For a bucket: the URL of its service. Default: Amazon S3.",
+    },
+    "second.region": {"type":"string","description":"For a bucket: its region."},
+    "second.accessKey": {"type":"string","description":"For a bucket: the id of the access key."},
+    "second.secretKey": {"type":"string","description":"For a bucket: the secret key."},
   },
   StartBackupRequest: {
     "to": {"type":"string","description":"Default: the scheduled destination."},
@@ -9821,6 +9899,28 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       description: "Default: the first that has the path.",
     },
   },
+  RestoreInstanceRequest: {
+    "backup": {
+      type: "string",
+      description: "A backup's id, or an instance's name for its newest backup. Default: its own newest backup.",
+    },
+    "repository": {"type":"string","description":"Default: the first that has such a backup."},
+  },
+  RestoreVolumeRequest: {
+    "backup": {
+      type: "string",
+      description: "The id of a backup of the volume, its instance or its project. Default: the newest that has it.",
+    },
+    "repository": {"type":"string","description":"Default: the first that has such a backup."},
+    "name": {
+      type: "string",
+      description: "The name of the new volume. Default: the name in the path.",
+    },
+    "inPlace": {
+      type: "boolean",
+      description: "Whether the volume gets the data, instead of a new one. Its present data goes to the trash.",
+    },
+  },
   SimulateScalingRequest: {
     "load": {"type":"array","required":true,"description":"The total load over time, in steps."},
     "minutes": {
@@ -10198,6 +10298,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "rebalance": {
       type: "boolean",
       description: "Whether instances are moved to keep them spread over zones and workers.",
+    },
+    "stopped": {
+      type: "boolean",
+      description: "Whether it runs no instance and no command. It keeps its settings and its volumes.",
     },
     "dnsName": {
       type: "string",
@@ -10683,6 +10787,11 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: true,
       description: "Whether instances are moved to keep them spread over zones and workers.",
     },
+    "stopped": {
+      type: "boolean",
+      default: false,
+      description: "Whether it runs no instance and no command. It keeps its settings and its volumes.",
+    },
     "dnsName": {
       type: "string",
       default: "",
@@ -11071,6 +11180,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "boolean",
       description: "Whether instances are moved to keep them spread over zones and workers.",
     },
+    "stopped": {
+      type: "boolean",
+      description: "Whether it runs no instance and no command. It keeps its settings and its volumes.",
+    },
     "dnsName": {
       type: "string",
       description: "A full DNS name, or a label in Covey's or the cloud's DNS zone; empty for its own name.",
@@ -11291,6 +11404,11 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: false,
       description: "Whether it reaches nothing outside its private network.",
     },
+    "stopped": {
+      type: "boolean",
+      default: false,
+      description: "Whether it runs no instance and no command. It keeps its settings and its volumes.",
+    },
   },
   UpdateJobRequest: {
     "name": {"type":"string","description":"A new name."},
@@ -11433,6 +11551,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "boolean",
       description: "Whether it reaches nothing outside its private network.",
     },
+    "stopped": {
+      type: "boolean",
+      description: "Whether it runs no instance and no command. It keeps its settings and its volumes.",
+    },
   },
   AddDomainRequest: {
     "name": {
@@ -11566,6 +11688,11 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "string",
       description: "A backup's id, or a project's name for its newest backup. Default: the name in the path.",
     },
-    "repository": {"type":"string","description":"Default: the only one."},
+    "repository": {"type":"string","description":"Default: the first that has such a backup."},
+    "inPlace": {
+      type: "boolean",
+      description: "Whether the project exists, and gets the backup's data and version. Its present data goes to the trash. From the backup of a project with another name, it gets only the data.",
+    },
+    "stopped": {"type":"boolean","description":"Whether its services and jobs stay stopped."},
   },
 };

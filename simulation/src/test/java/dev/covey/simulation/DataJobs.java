@@ -1,8 +1,5 @@
 package dev.covey.simulation;
 
-import dev.covey.master.cluster.JobDependencies;
-import dev.covey.master.cluster.membership.join.JoinCommandFormatter;
-import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
 import dev.covey.master.cluster.upgrade.NodeRebootClient;
 import dev.covey.master.cluster.upgrade.RebootJob;
 import dev.covey.master.elastic.ElasticProduct;
@@ -10,6 +7,7 @@ import dev.covey.master.elastic.clusters.RolloutJob;
 import dev.covey.master.elastic.projects.ProjectBackupJob;
 import dev.covey.master.elastic.projects.ProjectDeleteJob;
 import dev.covey.master.elastic.projects.ProjectDeployJob;
+import dev.covey.master.elastic.projects.ProjectInPlaceJob;
 import dev.covey.master.elastic.projects.ProjectRestoreJob;
 import dev.covey.master.guests.backups.BackupServices;
 import dev.covey.master.guests.backups.RepositoryJob;
@@ -66,18 +64,6 @@ final class DataJobs implements AutoCloseable {
                 new RolloutJob(broker, clock, host.time(), thread::pause),
                 steps,
                 seals);
-        var dependencies = new JobDependencies(
-                steps,
-                broker,
-                seals,
-                blobs,
-                new PendingSshCredentials(clock::nanos),
-                new JoinCommandFormatter(
-                        DataJobs::unused, DataJobs::unused, host.body().machine()),
-                world.products().workloads(new ClusterMetrics()),
-                clock,
-                host.time(),
-                tasks);
         var backups = new BackupServices(new ImageReceiver(broker, steps, blobs), seals, clock, tasks, thread::pause);
         List<OperationJob> all = new ArrayList<>(List.of(
                 deploys,
@@ -90,15 +76,11 @@ final class DataJobs implements AutoCloseable {
                         thread::pause,
                         world.products().workloads(new ClusterMetrics())),
                 new ProjectBackupJob(backups),
-                new ProjectRestoreJob(dependencies, deploys)));
+                new ProjectRestoreJob(backups, deploys),
+                new ProjectInPlaceJob(backups, deploys)));
         Stream.of(VolumeAction.values()).forEach(action -> all.add(new VolumeJob(action, broker, steps)));
         all.addAll(RepositoryJob.all(backups, ElasticProduct.BACKUP_SUBJECTS));
         return all;
-    }
-
-    @SuppressWarnings("TypeParameterUnusedInFormals")
-    private static <T> T unused() {
-        throw new IllegalStateException("None of these jobs lets a machine join.");
     }
 
     @Override

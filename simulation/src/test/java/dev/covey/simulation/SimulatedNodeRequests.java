@@ -117,7 +117,7 @@ final class SimulatedNodeRequests implements NodeRequestSender {
                             agent.standing().live() && agent.standing().master().equals(master))
                     .map(SimulatedAgent::volumes)
                     .filter(volumes -> request.getArchive().getFill().getVolumesList().stream()
-                            .allMatch(volumes::has));
+                            .allMatch(id -> id.isEmpty() || volumes.has(id)));
             if (worker.isPresent()) {
                 return worker.get();
             }

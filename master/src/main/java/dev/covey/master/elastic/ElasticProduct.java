@@ -49,6 +49,7 @@ import dev.covey.master.elastic.projects.ProjectBackupJob;
 import dev.covey.master.elastic.projects.ProjectDeleteJob;
 import dev.covey.master.elastic.projects.ProjectDeployJob;
 import dev.covey.master.elastic.projects.ProjectEndpoints;
+import dev.covey.master.elastic.projects.ProjectInPlaceJob;
 import dev.covey.master.elastic.projects.ProjectRestoreJob;
 import dev.covey.master.elastic.projects.TrashedProjects;
 import dev.covey.master.elastic.projects.UnsizedVolumeController;
@@ -105,7 +106,7 @@ public record ElasticProduct() implements Product {
         new ProjectEndpoints(
                         executor, api.broker(), api.dependencies().machine().images(), seals, api.ids())
                 .addTo(api);
-        api.trash().add(new TrashedServices(), new TrashedProjects());
+        api.trash().add(new TrashedServices(), new TrashedProjects(), ProjectInPlaceJob.restorer());
         api.add(LoadBalancerKind.declare());
         api.add(new AccessLogEndpoint(api.reader(), api.broker()).endpoint());
     }
@@ -154,7 +155,8 @@ public record ElasticProduct() implements Product {
                 projects,
                 new ProjectDeleteJob(jobs.steps(), TaskRunner::pause),
                 new ProjectBackupJob(BackupServices.of(jobs)),
-                new ProjectRestoreJob(jobs, projects),
+                new ProjectRestoreJob(BackupServices.of(jobs), projects),
+                new ProjectInPlaceJob(BackupServices.of(jobs), projects),
                 rollout,
                 new DeployJob(pull, rollout, jobs.steps(), jobs.seals()),
                 new AcmeOrderJob(DomainSpec.OPERATION, DomainOrderTarget::of, jobs.steps(), jobs.seals(), jobs.clock()),

@@ -16,6 +16,7 @@ import dev.covey.master.guests.archives.VolumeUploadEndpoints;
 import dev.covey.master.guests.backups.BackupServices;
 import dev.covey.master.guests.backups.BackupSubject;
 import dev.covey.master.guests.backups.GuestDataBackup;
+import dev.covey.master.guests.backups.InPlaceEndpoints;
 import dev.covey.master.guests.backups.InstanceBackupEndpoints;
 import dev.covey.master.guests.backups.LostDataJob;
 import dev.covey.master.guests.backups.LostDataRestores;
@@ -23,6 +24,7 @@ import dev.covey.master.guests.backups.RepositoryDataLoss;
 import dev.covey.master.guests.backups.RepositoryEndpoints;
 import dev.covey.master.guests.backups.RepositoryJob;
 import dev.covey.master.guests.backups.ScheduledRepositoryJobs;
+import dev.covey.master.guests.backups.UndoRestoreJob;
 import dev.covey.master.guests.images.ImageDownloadJob;
 import dev.covey.master.guests.images.ImageEndpoints;
 import dev.covey.master.guests.images.ImagePullJob;
@@ -131,7 +133,9 @@ public record GuestProduct(List<SecretConsumer> secretConsumers, List<BackupSubj
         api.add(new ArchiveEndpoints(executor, broker, seals, ids).endpoints());
         api.add(new RepositoryEndpoints(executor, kinds, broker, seals, ids).endpoints());
         api.add(new InstanceBackupEndpoints(executor, broker, seals, ids).endpoints());
+        api.add(new InPlaceEndpoints(executor, broker, seals, ids).endpoints());
         api.trash().add(new InstanceRestorer(), new RootRestorer(), new VolumeRestorer(), new RollbackTrash());
+        api.trash().add(UndoRestoreJob.restorer(GuestKinds.INSTANCE), UndoRestoreJob.restorer(GuestKinds.VOLUME));
         api.trash().describeWith(TrashedGuestData::describe);
     }
 

@@ -172,7 +172,7 @@ record GuestWorkloads() implements ProductWorkloads {
 
     @Override
     public List<String> warnings(Resources resources) {
-        return new BackupCoverage(resources).warning().stream().toList();
+        return new BackupCoverage(resources).warnings();
     }
 
     @Override

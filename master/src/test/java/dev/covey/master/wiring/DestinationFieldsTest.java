@@ -39,7 +39,7 @@ final class DestinationFieldsTest {
             Map.entry("sourceAddress", "where connections come from"),
             Map.entry(":simulate masquerade", "a simulation starts nothing"),
             Map.entry("oidc:\\w+ origin", "where the browser returns to"),
-            Map.entry("(pools source|backups to|workingDirectory)", "a path, a volume group or a bucket"),
+            Map.entry("(pools source|backups (second.)?to|workingDirectory)", "a path, a volume group or a bucket"),
             Map.entry("(links.address|publicAddress)", "a node's own address, at which it must show its certificate"));
 
     private static final String INBOUND = "{'name': 'in', 'node': 'master-1', ";
@@ -63,6 +63,7 @@ final class DestinationFieldsTest {
             Map.entry(
                     "repositories endpoint",
                     "{'name': 'r', 'to': 's3://b', 'passphrase': 'p', 'endpoint': 'https://HOST'}"),
+            Map.entry("backups second.endpoint", "{'second': {'to': 's3://b', 'endpoint': 'https://HOST'}}"),
             Map.entry("repositories to", "{'name': 'r', 'to': 'sftp://u@HOST/a', 'passphrase': 'p'}"),
             Map.entry("acme directory", "{'directory': 'https://HOST/'}"),
             Map.entry("domains directory", "{'name': 'a.example', 'directory': 'https://HOST/'}"),

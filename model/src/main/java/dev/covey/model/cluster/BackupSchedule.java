@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param mountPoint where the directory's own disk was mounted when the destination was set; absent if it has none
  * @param at a time of day in the cluster's zone at which a backup begins, such as {@code 03:30}
  * @param data absent in a schedule of an earlier release, which saves only the records
+ * @param second another destination, which gets the same
  */
 public record BackupSchedule(
         Instant since,
@@ -35,7 +36,8 @@ public record BackupSchedule(
         Optional<BucketAccess> access,
         Optional<String> mountPoint,
         @SinceLevel(3) Optional<String> at,
-        @SinceLevel(3) Optional<DataSelection> data) {
+        @SinceLevel(3) Optional<DataSelection> data,
+        @SinceLevel(3) Optional<BackupPlace> second) {
 
     /** The prefix of S3 destinations. */
     public static final String BUCKET = "s3://";
@@ -81,7 +83,17 @@ public record BackupSchedule(
         }
     }
 
+    /** A destination. Its fields are like those of the schedule. */
+    public record BackupPlace(String to, Optional<BucketAccess> access, Optional<String> mountPoint) {}
+
     public BackupSchedule {
+        second.ifPresent(other -> {
+            checkDestination("second.to", other.to());
+            FieldChecks.require(
+                    !other.to().replaceFirst("/+$", "").equals(to.replaceFirst("/+$", "")),
+                    "second.to",
+                    "must differ from the first destination.");
+        });
         at.ifPresent(time -> FieldChecks.that(
                 time.matches("([01][0-9]|2[0-3]):[0-5][0-9]"), "at", "a time of day such as 03:30", time));
         checkDestination("to", to);
@@ -89,6 +101,12 @@ public record BackupSchedule(
         FieldChecks.range("keep", keep, 1, MAX_KEPT);
         FieldChecks.that(
                 access.isPresent() == to.startsWith(BUCKET), "to", "a directory, or a bucket with its access key", to);
+    }
+
+    /** Returns its destinations, in their order. */
+    public List<BackupPlace> places() {
+        return Stream.concat(Stream.of(new BackupPlace(to, access, mountPoint)), second.stream())
+                .toList();
     }
 
     /** Returns which data it saves besides the records. */

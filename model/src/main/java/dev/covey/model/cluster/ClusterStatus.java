@@ -2,6 +2,7 @@ package dev.covey.model.cluster;
 
 import dev.covey.model.OpenEnum;
 import dev.covey.model.ResourceStatus;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.StateEnum;
 import java.util.List;
 
@@ -19,6 +20,9 @@ public record ClusterStatus(State state, String why, List<String> warnings) impl
         PROVISIONING,
         ACTIVE,
         DEGRADED,
+        /** A service or a job that is to run nothing. */
+        @SinceLevel(3)
+        STOPPED,
         /** No majority confirms a leader. The API derives this state; it is never stored. */
         UNAVAILABLE,
         ARCHIVED

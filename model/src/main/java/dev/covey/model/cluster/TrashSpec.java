@@ -2,10 +2,12 @@ package dev.covey.model.cluster;
 
 import dev.covey.model.Copyable;
 import dev.covey.model.Kind;
+import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.cluster.access.ResellerVisible;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -49,6 +51,9 @@ public record TrashSpec(
         ROLLBACK,
         /** A new image has replaced these files of a container. */
         NEW_IMAGE,
+        /** A restore from a backup has replaced this data. */
+        BACKUP_RESTORE,
+
         /** The copy that a migration has left on its source. */
         MIGRATION,
         /** It has the writes that a replica lacked. */
@@ -77,8 +82,15 @@ public record TrashSpec(
      *
      * @param id of the volume, or of the root
      * @param node id of the worker that has a root; empty for the other forms, which go where their volume goes
+     * @param original id of the volume that has had this volume's disk until a restore from a backup
      */
-    public record TrashedData(DataForm form, String id, String node) {}
+    @OmitsAbsentFields
+    public record TrashedData(DataForm form, String id, String node, Optional<String> original) {
+        /** Creates data that no restore from a backup has replaced. */
+        public TrashedData(DataForm form, String id, String node) {
+            this(form, id, node, Optional.empty());
+        }
+    }
 
     public TrashSpec {
         data = List.copyOf(data);

@@ -6,6 +6,7 @@ import dev.covey.model.FlattenedFields;
 import dev.covey.model.ResourceLookup;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.Setting;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
 import dev.covey.model.claims.SharedPorts;
@@ -45,6 +46,7 @@ import java.util.stream.Stream;
  * @param jobs whether it is a job, and when that runs
  * @param aliases further host names in its network
  * @param access what its instances may reach from their network
+ * @param stopped whether it runs nothing
  */
 @Copyable
 public record ElasticSpec(
@@ -62,7 +64,8 @@ public record ElasticSpec(
         Optional<Integer> rollbackTo,
         @Setting(byDefault = "{}") JobPolicy jobs,
         @Setting(byDefault = "[]") List<String> aliases,
-        @Setting(byDefault = "{}") NetworkAccess access)
+        @Setting(byDefault = "{}") NetworkAccess access,
+        @SinceLevel(3) @Setting(byDefault = "false") boolean stopped)
         implements ElasticSpecBuilder.With {
 
     /**
@@ -132,7 +135,8 @@ public record ElasticSpec(
                 Optional.empty(),
                 JobPolicy.NONE,
                 List.of(),
-                NetworkAccess.OPEN);
+                NetworkAccess.OPEN,
+                false);
     }
 
     public ElasticSpec {

@@ -1,6 +1,8 @@
 package dev.covey.node.command;
 
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.packages.PackageInstaller;
+import dev.covey.agent.platform.packages.SystemPackages;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.GlobalOptions;
@@ -14,6 +16,7 @@ import dev.covey.master.cluster.firewall.StoredFirewall;
 import dev.covey.master.guests.backups.DataRestorePlan;
 import dev.covey.model.cluster.BackupSchedule;
 import dev.covey.model.cluster.nodes.NodeRole;
+import dev.covey.model.cluster.nodes.ProgramSet;
 import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
@@ -26,6 +29,7 @@ import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.time.Clock;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
@@ -94,7 +98,21 @@ final class RestoreCommand implements Runnable {
             description = "Take this worker's data from the backup, even if its address answers.")
     List<String> lost = new ArrayList<>();
 
+    @Option(
+            names = "--lost-pool",
+            paramLabel = "POOL",
+            description = "Take the volumes of this shared pool from the backup, into the default pool.")
+    List<String> lostPools = new ArrayList<>();
+
+    @Option(names = "--no-packages", description = "Do not install the distribution's packages that the guests need.")
+    boolean noPackages;
+
     private final Clock clock = Clock.system();
+
+    /** What a restore does for the data: it installs programs, and adds rows to the cluster's first state. */
+    private record DataSteps(List<ProgramSet> programs, BackupRestorer.FirstRows rows) {
+        static final DataSteps NONE = new DataSteps(List.of(), BackupRestorer.FirstRows.NONE);
+    }
 
     @Override
     public void run() {
@@ -115,30 +133,45 @@ final class RestoreCommand implements Runnable {
         }
     }
 
-    /** Shows what becomes of the data, and returns the rows that carry that out. */
-    private BackupRestorer.FirstRows planData(BackupArchive archive, String destination) {
+    /** Shows what becomes of the data, and returns the steps that carry that out. */
+    private DataSteps planData(BackupArchive archive, String destination) {
         var machine = new RestoringMachine(access(), awaited, lost, clock);
         var plan = new DataRestorePlan(
                 new Resources(new KeySpaceView(archive.state())),
                 archive.origin().node(),
                 destination,
+                lostPools,
                 machine);
         OutputPrinter output = connection.output();
         plan.describe().forEach(line -> output.note(CellFormatter.text(line)));
-        if (!plan.hasData()) {
-            output.note("The backup has only the cluster's records.");
-        } else if (HostPrograms.system().find("restic").isEmpty()) {
-            output.note("The data waits until this machine has restic. Run 'apt install restic'.");
-        } else {
-            output.note("'covey operations' will show the progress. What does not fit waits for more servers.");
+        List<ProgramSet> programs = noPackages ? List.of() : plan.programs();
+        var missing = SystemPackages.missing(HostPrograms.system(), programs);
+        if (!missing.isEmpty()) {
+            output.note("This machine lacks %s, which Covey installs first.".formatted(SystemPackages.names(missing)));
         }
+        output.note(
+                plan.hasData()
+                        ? "'covey operations' will show the progress. What does not fit waits for more servers."
+                        : "The backup has only the cluster's records.");
+
         var sealer = new SecretSealer(archive.keys().sealKeys(), IdGenerator.secure()::secret);
-        return (restored, builder, now) -> plan.write(restored, builder, now, row -> machine.bucket(sealer, row));
+        return new DataSteps(
+                missing.isEmpty() ? List.of() : programs,
+                (restored, builder, now) -> plan.write(restored, builder, now, row -> machine.bucket(sealer, row)));
+    }
+
+    /** The records and the VPN work without them, so a failure is only reported. */
+    private void install(List<ProgramSet> programs) {
+        OutputPrinter output = connection.output();
+        try {
+            new PackageInstaller(HostPrograms.system(), output::note).install(programs);
+        } catch (IOException e) {
+            output.note(e.getMessage() + " The guests wait for them; 'covey node prepare' tries again.");
+        }
     }
 
     /** Returns nothing if only the plan was asked for. */
-    private Optional<NodeFile> restoreArchive(
-            DataDirectory directory, BackupArchive archive, BackupRestorer.FirstRows more) {
+    private Optional<NodeFile> restoreArchive(DataDirectory directory, BackupArchive archive, DataSteps data) {
         if (planOnly) {
             return Optional.empty();
         }
@@ -154,7 +187,10 @@ final class RestoreCommand implements Runnable {
                                 .formatted(master));
             });
         }
-        NodeFile node = restorer.restore(archive, plan, more);
+        if (!data.programs().isEmpty()) {
+            install(data.programs());
+        }
+        NodeFile node = restorer.restore(archive, plan, data.rows());
         output.note("Cluster '%s' restored to its state at %s. This machine is its node '%s', at %s."
                 .formatted(
                         node.clusterName(),
@@ -184,8 +220,7 @@ final class RestoreCommand implements Runnable {
         }
         if (copy != null) {
             output.note("Reading " + copy);
-            return restoreArchive(
-                    directory, new CopiedDirectory(new DataDirectory(copy)).read(), BackupRestorer.FirstRows.NONE);
+            return restoreArchive(directory, new CopiedDirectory(new DataDirectory(copy)).read(), DataSteps.NONE);
         }
         String secret = passphrase.need();
         try (FetchedBackup fetched = FetchedBackup.of(from, access(), directory.root(), clock)) {
@@ -195,7 +230,7 @@ final class RestoreCommand implements Runnable {
             return restoreArchive(
                     directory,
                     archive,
-                    directory.isRetired() ? BackupRestorer.FirstRows.NONE : planData(archive, fetched.destination()));
+                    directory.isRetired() ? DataSteps.NONE : planData(archive, fetched.destination()));
         }
     }
 

@@ -137,7 +137,10 @@ public final class NodeImageStore {
             }
         } catch (FileNotFoundException e) {
             lost.add(digest);
-            failures.put(digest, e.getMessage() + ". Import the same image again under its name");
+            failures.put(
+                    digest,
+                    e.getMessage()
+                            + ". Unless a restore is bringing it back, import the same image again under its name");
         } catch (IOException e) {
             failures.put(digest, String.valueOf(e.getMessage()));
         } catch (ProblemException e) {

@@ -14,9 +14,9 @@ import tools.jackson.databind.node.ObjectNode;
  * Makes commands about projects of words. For one thread.
  *
  * <p>The lines are {@code project deploy NAME SERVICE…}, {@code project rollback NAME [to VERSION]}, {@code project
- * delete NAME [volumes]}, {@code project backup NAME} and {@code project restore NAME from PROJECT}. A service is one
- * word, {@code NAME=IMAGE:TAG}, followed by any of {@code ,volume=KEY:PATH}, {@code ,protect}, {@code ,needs=SERVICE}
- * and {@code ,env=NAME=VALUE}.
+ * delete NAME [volumes]}, {@code project backup NAME}, {@code project restore NAME from PROJECT [in-place] [stopped]}
+ * and {@code project start NAME}. A service is one word, {@code NAME=IMAGE:TAG}, followed by any of
+ * {@code ,volume=KEY:PATH}, {@code ,protect}, {@code ,needs=SERVICE} and {@code ,env=NAME=VALUE}.
  */
 final class ProjectCommandParser {
     private final IdGenerator ids;
@@ -34,7 +34,10 @@ final class ProjectCommandParser {
             case "rollback" -> project.rollBack(line.after("to").map(Integer::valueOf));
             case "delete" -> project.delete(line.has("volumes"));
             case "backup" -> project.backUp();
-            case "restore" -> project.restore(line.after("from").orElseThrow(), repository.list());
+            case "restore" ->
+                project.restore(
+                        line.after("from").orElseThrow(), repository.list(), line.has("in-place"), line.has("stopped"));
+            case "start" -> project.startAll();
             default -> throw new IllegalArgumentException("no such order: " + line.line());
         };
     }

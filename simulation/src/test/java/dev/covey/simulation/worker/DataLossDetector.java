@@ -114,7 +114,7 @@ public final class DataLossDetector {
         String volume = copy.place.owner();
         DiskCopy before = Objects.requireNonNullElse(lastOfVolume.put(volume, copy), copy);
         Duration loss = before.writes().spanMissingFrom(copy.writes());
-        if (!before.equals(copy)) {
+        if (!before.equals(copy) && !isReplacedByRestore(before)) {
             if (!accepted.remove(volume) && (copy.superseded || loss.compareTo(LIMIT) > 0)) {
                 breaches.add("volume %s is used on %s without %d s of its writes"
                         .formatted(names.of(GuestKinds.VOLUME, volume), copy.place.machine(), loss.toSeconds()));
@@ -125,6 +125,18 @@ public final class DataLossDetector {
         before.superseded |= copy.fromReplication;
         copy.superseded = false;
         copy.fromReplication = false;
+    }
+
+    /** A user has asked for other data then. The trash must keep the copy's writes. */
+    private boolean isReplacedByRestore(DiskCopy copy) {
+        Resources resources = store.get();
+        return resources.stream(CoreKinds.TRASH)
+                .flatMap(entry -> entry.spec().data().stream())
+                .filter(data -> data.original().isPresent())
+                .anyMatch(data -> PlacedVolume.find(resources, data.id())
+                        .location()
+                        .copy()
+                        .equals(copy.place.name()));
     }
 
     /** Allows the loss of those runs of some data that its successor does not have in full. */

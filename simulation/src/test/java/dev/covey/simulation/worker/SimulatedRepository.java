@@ -50,7 +50,9 @@ public final class SimulatedRepository {
         }
         List<WriteCounts> disks = archives.get(Integer.parseInt(archive.toStringUtf8()));
         for (int i = 0; i < disks.size(); i++) {
-            worker.primary(request.getFill().getVolumes(i)).orElseThrow().overwrite(disks.get(i));
+            if (!request.getFill().getVolumes(i).isEmpty()) {
+                worker.primary(request.getFill().getVolumes(i)).orElseThrow().overwrite(disks.get(i));
+            }
         }
         return List.of(
                 ArchiveReply.newBuilder().setManifest("{}").build(),

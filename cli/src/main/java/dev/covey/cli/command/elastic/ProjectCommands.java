@@ -374,11 +374,18 @@ public final class ProjectCommands {
                         "There are no backups of this project.");
     }
 
-    @Command(name = "restore", description = "Creates a project from a backup, also in another cluster.")
+    @Command(name = "restore", description = "Restores a project from a backup, as a new project or in place.")
     void restore(
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
-            @Parameters(paramLabel = "NAME", description = "Name of the new project.") String name,
+            @Parameters(paramLabel = "NAME", description = "Name of the project that gets the backup.") String name,
+            @Option(
+                            names = "--in-place",
+                            description =
+                                    "Replace the data and the version of a project that exists. Its present data goes to the trash.")
+                    @Nullable
+                    Boolean inPlace,
+            @Option(names = "--stopped", description = "Start no service and no job.") @Nullable Boolean stopped,
             @Option(
                             names = "--from",
                             paramLabel = "BACKUP",
@@ -393,7 +400,19 @@ public final class ProjectCommands {
                 options.client()
                         .post(
                                 ApiRequests.of(ALL, name) + ":restore",
-                                new Api.RestoreProjectRequest().backup(backup).repository(repository)));
+                                new Api.RestoreProjectRequest()
+                                        .backup(backup)
+                                        .repository(repository)
+                                        .inPlace(inPlace)
+                                        .stopped(stopped)));
+    }
+
+    @Command(name = "start", description = "Starts the stopped services and jobs of a project, in their order.")
+    void start(
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
+            @Parameters(paramLabel = "PROJECT", description = NAME) String name) {
+        await(options, follow, options.client().post(ApiRequests.of(ALL, name) + ":start", Map.of()));
     }
 
     @Command(name = "delete", description = "Moves a project to the trash. Its volumes stay unless you ask.")

@@ -38,7 +38,13 @@ final class BackupListCommand implements Runnable {
     public void run() {
         Api.Backups cluster = Api.Backups.of(options.client().get(ApiRequests.of("backups")));
         for (Api.Backups.Item file : cluster.items()) {
-            add(file.savedAt(), "cluster", "", cluster.to(), CellFormatter.bytes(file.bytesJson()), file.name());
+            add(
+                    file.savedAt(),
+                    "cluster",
+                    "",
+                    file.place().isEmpty() ? cluster.to() : file.place(),
+                    CellFormatter.bytes(file.bytesJson()),
+                    file.name());
         }
         if (!cluster.error().isEmpty()) {
             errors.add(CellFormatter.text(cluster.error()));
@@ -74,7 +80,7 @@ final class BackupListCommand implements Runnable {
             for (Api.RepositoryItem item : Api.RepositoryItemList.of(
                             list(ApiRequests.of(RepositoryCommands.ALL, repository.id()) + "/contents"))
                     .items()) {
-                String size = item.diskBytes() == 0 ? "" : "volumes of " + CellFormatter.capacity(item.diskBytesJson());
+                String size = item.diskBytes() == 0 ? "" : "up to " + CellFormatter.capacity(item.diskBytesJson());
                 add(item.savedAt(), item.type(), item.name(), repository.name(), size, item.id());
                 items.add(item.json());
             }
@@ -113,8 +119,20 @@ final class BackupListCommand implements Runnable {
         if (!cluster.hasTo()) {
             return "The cluster's backups have no destination. Set one with 'covey backup schedule --to ...'.";
         }
-        String next = cluster.hasNextAt() ? CellFormatter.time(cluster.nextAt()) : "on demand";
-        return "The cluster's records%s go to %s. Next backup: %s."
-                .formatted(cluster.savesData() ? " and its data" : "", CellFormatter.text(cluster.to()), next);
+        String next = cluster.hasNextAt()
+                ? CellFormatter.time(cluster.nextAt())
+                : cluster.everyHours() > 0 ? "now" : "on demand";
+        String excluded = cluster.excluded().isEmpty()
+                ? ""
+                : " Left out: %s.".formatted(CellFormatter.text(String.join(", ", cluster.excluded())));
+        return "The cluster's records%s go to %s. Next backup: %s.%s"
+                .formatted(
+                        cluster.savesData() ? " and its data" : "",
+                        CellFormatter.text(cluster.to()
+                                + (cluster.hasSecond()
+                                        ? " and " + cluster.second().to()
+                                        : "")),
+                        next,
+                        excluded);
     }
 }

@@ -23,6 +23,10 @@ final class CopyTargetOptions {
     @Option(names = "--stopped", description = "Do not start the new instance.")
     boolean stopped;
 
+    boolean isGiven() {
+        return node != null || pool != null || stopped;
+    }
+
     Api.CopyInstanceRequest body(String name) {
         return new Api.CopyInstanceRequest().name(name).node(node).pool(pool).running(stopped ? Boolean.FALSE : null);
     }

@@ -12,13 +12,11 @@ import dev.covey.cli.command.OperationFollower;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableRow;
 import dev.covey.cli.output.TextTable;
-import dev.covey.model.guests.storage.RepositorySpec;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,15 +44,8 @@ public final class InstanceBackupCommands {
             if (name != null) {
                 return ApiRequests.of(RepositoryCommands.ALL, name);
             }
-            List<Api.Repository> all = Api.RepositoryList.of(
-                            options.client().list(ApiRequests.of(RepositoryCommands.ALL)))
-                    .items();
-            List<Api.Repository> added = all.stream()
-                    .filter(item -> !item.nodeName().equals(RepositorySpec.ACTIVE_MASTER))
-                    .toList();
-            List<String> names = (added.isEmpty()
-                            ? all.stream().max(Comparator.comparing(item -> Instant.parse(item.createdAt()))).stream()
-                            : added.stream())
+            List<String> names = all(options)
+                    .filter(item -> !item.secondary())
                     .map(item -> CellFormatter.text(item.name()))
                     .toList();
 
@@ -68,8 +59,26 @@ public final class InstanceBackupCommands {
             return ApiRequests.of(RepositoryCommands.ALL, names.getFirst());
         }
 
-        String path(GlobalOptions options, String backup) {
-            return path(options) + "/backups/" + ApiClient.encodeSegment(backup);
+        /** Returns the named one, or else all. */
+        List<String> paths(GlobalOptions options) {
+            List<String> all = name != null
+                    ? List.of()
+                    : all(options)
+                            .map(item -> ApiRequests.of(RepositoryCommands.ALL, item.name()))
+                            .toList();
+            return all.isEmpty() ? List.of(path(options)) : all;
+        }
+
+        private static Stream<Api.Repository> all(GlobalOptions options) {
+            return Api.RepositoryList.of(options.client().list(ApiRequests.of(RepositoryCommands.ALL)))
+                    .items()
+                    .stream();
+        }
+
+        /** Without a name, the master searches all repositories. */
+        String pathOf(String backup) {
+            return ApiRequests.of(RepositoryCommands.ALL, name == null ? "-" : name) + "/backups/"
+                    + ApiClient.encodeSegment(backup);
         }
     }
 
@@ -119,19 +128,52 @@ public final class InstanceBackupCommands {
                         .text("TYPE", backup.vm() ? "vm" : "container")
                         .time("SAVED", backup.savedAt())
                         .text("VOLUMES", CellFormatter.capacity(backup.diskBytesJson())));
-        options.output().list(all.items(shown), table, "There are no backups.");
+        options.output()
+                .list(
+                        all.items(shown),
+                        table,
+                        "There are no backups here. 'covey backup list' shows those of all repositories.");
     }
 
-    @Command(name = "restore", description = "Creates a new instance from a backup.")
+    @Command(name = "restore", description = "Creates a new instance from a backup, or gives an instance its data.")
     void restore(
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
             @Mixin RepositoryOption repository,
             @Mixin CopyTargetOptions target,
             @Parameters(index = "0", paramLabel = "BACKUP", description = BACKUP) String backup,
-            @Parameters(index = "1", paramLabel = "NAME", description = "Name of the new instance.") String name) {
-        ApiReply started = options.client().post(repository.path(options, backup) + ":restore", target.body(name));
+            @Parameters(
+                            index = "1",
+                            arity = "0..1",
+                            paramLabel = "NAME",
+                            description = "Name of the instance. Defaults to the one that it had.")
+                    @Nullable
+                    String name,
+            @Option(
+                            names = "--in-place",
+                            description =
+                                    "Replace the data of the instance, which keeps its settings. Its present data goes to the trash.")
+                    boolean inPlace) {
+        if (inPlace && target.isGiven()) {
+            throw new CliException(ExitCode.USAGE, "--on, --pool and --stopped are only for a new instance.");
+        }
+        String instance = name != null ? name : nameIn(options, repository, backup, inPlace);
+        ApiReply started = inPlace
+                ? options.client()
+                        .post(
+                                ApiRequests.of("instances", instance) + ":restore",
+                                new Api.RestoreInstanceRequest().backup(backup).repository(repository.name))
+                : options.client().post(repository.pathOf(backup) + ":restore", target.body(instance));
         follow.awaitResult(options, started, clock, "Restored");
+    }
+
+    /** An instance may have been renamed since its backup, and another may have got its name. */
+    private static String nameIn(GlobalOptions options, RepositoryOption repository, String backup, boolean inPlace) {
+        if (inPlace && !backup.matches("[0-9a-f]{12}")) {
+            return backup;
+        }
+        var saved = Api.InstanceBackup.of(options.client().get(repository.pathOf(backup)));
+        return inPlace ? saved.instance() : saved.instanceName();
     }
 
     @Command(name = "file", description = "Gets one file from a backup, or lists a directory.")
@@ -168,17 +210,18 @@ public final class InstanceBackupCommands {
                 to,
                 () -> options.client()
                         .events(
-                                repository.path(options, backup) + ":read",
+                                repository.pathOf(backup) + ":read",
                                 new Api.BackupFileRequest()
                                         .path(path)
                                         .volume(volume)
                                         .partition(partition)));
     }
 
-    @Command(name = "verify", description = "Reads all backups in a repository and checks them.")
+    @Command(name = "verify", description = "Reads and checks all backups, in one repository or in each.")
     void verify(@Mixin GlobalOptions options, @Mixin OperationFollower follow, @Mixin RepositoryOption repository) {
-        ApiReply started = options.client().post(repository.path(options) + ":verify", Map.of());
-        follow.awaitResult(options, started, clock, "Found no damage in");
+        for (String path : repository.paths(options)) {
+            follow.awaitResult(options, options.client().post(path + ":verify", Map.of()), clock, "Found no damage in");
+        }
     }
 
     @Command(name = "delete", description = "Deletes a backup.")
@@ -188,6 +231,6 @@ public final class InstanceBackupCommands {
             @Mixin RepositoryOption repository,
             @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "BACKUP", description = "The backup's id.") String backup) {
-        follow.awaitResult(options, confirm.client(options).delete(repository.path(options, backup)), clock, "Deleted");
+        follow.awaitResult(options, confirm.client(options).delete(repository.pathOf(backup)), clock, "Deleted");
     }
 }

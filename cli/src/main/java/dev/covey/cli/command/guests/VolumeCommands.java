@@ -60,6 +60,41 @@ public final class VolumeCommands {
         selection.print(options, ALL, table);
     }
 
+    @Command(name = "restore", description = "Restores a volume from a backup, as a new volume or in place.")
+    void restore(
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
+            @Mixin InstanceBackupCommands.RepositoryOption repository,
+            @Parameters(paramLabel = "VOLUME", description = "The name of the volume that was saved.") String volume,
+            @ApiField("backup")
+                    @Option(
+                            names = "--from",
+                            paramLabel = "BACKUP",
+                            description =
+                                    "The id of a backup of it, its instance or its project. Defaults to the newest.")
+                    @Nullable
+                    String backup,
+            @ApiField("name")
+                    @Option(
+                            names = "--as",
+                            paramLabel = "NEW",
+                            description = "Name of the new volume. Defaults to VOLUME.")
+                    @Nullable
+                    String name,
+            @Option(
+                            names = "--in-place",
+                            description =
+                                    "Replace the volume's data. What uses it restarts, and its present data goes to the trash.")
+                    boolean inPlace) {
+        var body = new Api.RestoreVolumeRequest()
+                .backup(backup)
+                .repository(repository.name)
+                .name(name)
+                .inPlace(inPlace);
+        follow.awaitResult(
+                options, options.client().post(ApiRequests.of(ALL, volume) + ":restore", body), clock, "Restored");
+    }
+
     private String replica(Api.Volume volume) {
         String node = CellFormatter.text(volume.replication().nodeName());
         String dataFrom = volume.replication().dataFrom();

@@ -20,8 +20,11 @@ import dev.covey.model.cluster.ClusterSpec;
 import dev.covey.runtime.ids.IdGenerator;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** REST endpoints for listing, scheduling and starting backups. */
 public final class BackupEndpoints {
@@ -81,10 +84,25 @@ public final class BackupEndpoints {
         BackupHistory saved = BackupHistory.of(result.resources());
         var schedule = saved.schedule();
         var access = schedule.flatMap(BackupSchedule::access);
-        BackupLister.Found found = files.of(result.resources().needOwnCluster());
-        var items = found.files().stream()
-                .map(file -> new BackupFile(file.name().toString(), file.name().savedAt(), file.bytes()))
+        List<BackupSchedule.BackupPlace> places =
+                schedule.map(BackupSchedule::places).orElse(List.of());
+        List<BackupLister.Found> found = places.stream()
+                .map(place -> files.of(result.resources().needOwnCluster(), place))
                 .toList();
+        List<BackupFile> items = IntStream.range(0, places.size())
+                .boxed()
+                .flatMap(i -> found.get(i).files().stream()
+                        .map(file -> new BackupFile(
+                                file.name().toString(),
+                                file.name().savedAt(),
+                                file.bytes(),
+                                places.get(i).to())))
+                .toList();
+        Optional<String> error = found.stream()
+                .map(BackupLister.Found::error)
+                .filter(why -> !why.isEmpty())
+                .findFirst();
+
         return result.mark(ApiResponse.json(new BackupsView(
                 schedule.map(BackupSchedule::to),
                 schedule.map(BackupSchedule::everyHours),
@@ -94,30 +112,42 @@ public final class BackupEndpoints {
                 schedule.map(each -> each.selection().excluded()).orElse(List.of()),
                 access.map(each -> each.endpoint()),
                 access.map(each -> each.region()),
+                schedule.flatMap(BackupSchedule::second).map(SecondDestinationView::of),
                 // The directory of a new active master lacks the backups that the last one has written.
-                saved.lastGood().filter(_ -> !items.isEmpty() || !found.error().isEmpty()),
+                saved.lastGood().filter(_ -> !items.isEmpty() || error.isPresent()),
                 saved.next(),
-                found.error().isEmpty() ? saved.failure().orElse("") : found.error(),
+                error.or(saved::failure).orElse(""),
                 items)));
     }
 
     private ApiResponse change(ApiCall call) {
         var body = call.body(UpdateBackupScheduleRequest.class);
-        ChangeBackups.Settings settings = new ChangeBackups.Settings(
-                body.to(),
+        var settings = new ChangeBackups.Settings(
+                new ChangeBackups.DestinationRequest(
+                        body.to(), body.endpoint(), body.region(), body.accessKey(), body.secretKey()),
+                body.second(),
                 body.everyHours(),
                 body.keep(),
                 body.passphrase(),
-                new ChangeBackups.Bucket(body.endpoint(), body.region(), body.accessKey(), body.secretKey()),
                 body.at(),
                 body.savesData(),
                 body.excluded());
         String cluster = executor.reader().local().needOwnCluster().id();
-        body.to().ifPresent(to -> BackupSchedule.checkDestination("to", to));
-        Optional<String> mountPoint = body.to()
-                .filter(to -> to.startsWith("/"))
-                .flatMap(to -> MountTable.read().ownMountPoint(Path.of(to)));
-        return executor.change(call, new ChangeBackups(cluster, settings, mountPoint, seals));
+        Map<String, String> mounts = new HashMap<>();
+        body.to().ifPresent(to -> addMountPoint("to", to, mounts));
+        body.second()
+                .flatMap(ChangeBackups.DestinationRequest::to)
+                .filter(to -> !to.isEmpty())
+                .ifPresent(to -> addMountPoint("second.to", to, mounts));
+        return executor.change(
+                call, new ChangeBackups(cluster, settings, to -> Optional.ofNullable(mounts.get(to)), seals));
+    }
+
+    private static void addMountPoint(String field, String to, Map<String, String> mounts) {
+        BackupSchedule.checkDestination(field, to);
+        if (to.startsWith("/")) {
+            MountTable.read().ownMountPoint(Path.of(to)).ifPresent(point -> mounts.put(to, point));
+        }
     }
 
     private ApiResponse save(ApiCall call) {
@@ -140,6 +170,7 @@ public final class BackupEndpoints {
      * @param region For a bucket: its region.
      * @param accessKey For a bucket: the id of the access key.
      * @param secretKey For a bucket: the secret key.
+     * @param second Another destination, which gets the same backups.
      */
     record UpdateBackupScheduleRequest(
             Optional<String> to,
@@ -159,7 +190,8 @@ public final class BackupEndpoints {
             @Destination Optional<String> endpoint,
             Optional<String> region,
             Optional<String> accessKey,
-            Optional<String> secretKey) {
+            Optional<String> secretKey,
+            Optional<ChangeBackups.DestinationRequest> second) {
 
         @Override
         public String toString() {
@@ -174,7 +206,7 @@ public final class BackupEndpoints {
      */
     record StartBackupRequest(Optional<String> to) {}
 
-    /** The backup schedule and the backups at its destination. */
+    /** The backup schedule and the backups at its destinations. */
     record BackupsView(
             @OmittedIfEmpty Optional<String> to,
             @OmittedIfEmpty Optional<Integer> everyHours,
@@ -184,11 +216,29 @@ public final class BackupEndpoints {
             List<String> excluded,
             @OmittedIfEmpty Optional<String> endpoint,
             @OmittedIfEmpty Optional<String> region,
+            @OmittedIfEmpty Optional<SecondDestinationView> second,
             @OmittedIfEmpty Optional<Instant> lastGoodAt,
             @OmittedIfEmpty Optional<Instant> nextAt,
             String error,
             List<BackupFile> items) {}
 
-    /** One stored backup. */
-    record BackupFile(String name, Instant savedAt, long bytes) {}
+    /** The second destination. */
+    record SecondDestinationView(
+            String to,
+            @OmittedIfEmpty Optional<String> endpoint,
+            @OmittedIfEmpty Optional<String> region) {
+        static SecondDestinationView of(BackupSchedule.BackupPlace place) {
+            return new SecondDestinationView(
+                    place.to(),
+                    place.access().map(BackupSchedule.BucketAccess::endpoint),
+                    place.access().map(BackupSchedule.BucketAccess::region));
+        }
+    }
+
+    /**
+     * One stored backup.
+     *
+     * @param place Its destination.
+     */
+    record BackupFile(String name, Instant savedAt, long bytes, String place) {}
 }

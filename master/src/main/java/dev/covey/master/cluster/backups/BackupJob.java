@@ -8,6 +8,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.BackupSchedule;
+import dev.covey.model.cluster.BackupSchedule.BackupPlace;
 import dev.covey.model.cluster.BackupSchedule.BucketAccess;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.OwnClusterSpec;
@@ -23,11 +24,16 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes a backup of the cluster. The file is first written to this master's disk, so that the destination never holds
@@ -80,65 +86,122 @@ public final class BackupJob implements OperationJob {
         return true;
     }
 
-    /** The records come first, so that no fault of a worker or of restic keeps them from being saved. */
+    /**
+     * The records come first, so that no fault of a worker or of restic keeps them from being saved. Neither does one
+     * destination hold up the other.
+     */
     @Override
     public String run(JobContext context) throws InterruptedException {
-        Optional<String> elsewhere =
-                context.parameters(BackupHistory.Parameters.class).to();
-        List<DataBackup> wanted = elsewhere.isEmpty() ? data : List.of();
-        context.stage(WRITE);
-        Optional<ProblemException> unprepared = prepare(context, wanted);
-        List<String> saved = new ArrayList<>();
-        turn.acquire();
-        try {
-            saved.add(saveRecords(context, elsewhere));
-        } finally {
-            turn.release();
-        }
-        context.stage(DATA);
-        if (unprepared.isPresent()) {
-            throw unprepared.get();
-        }
-        for (DataBackup each : wanted) {
-            each.save(context).ifPresent(saved::add);
-        }
-        return String.join(", with ", saved);
+        return new Run(
+                        context,
+                        context.parameters(BackupHistory.Parameters.class).to())
+                .save();
     }
 
-    private Optional<ProblemException> prepare(JobContext context, List<DataBackup> wanted)
-            throws InterruptedException {
-        Destination destination = destination(context.resources(), Optional.empty());
-        try {
+    @FunctionalInterface
+    private interface Step {
+        void at(Destination destination) throws IOException, InterruptedException;
+    }
+
+    /** One backup. */
+    private final class Run {
+        private final JobContext context;
+        private final boolean regular;
+        private final List<Destination> destinations;
+
+        /** The first failure of each destination. */
+        private final Map<String, Problem> failures = new LinkedHashMap<>();
+
+        Run(JobContext context, Optional<String> elsewhere) {
+            this.context = context;
+            this.regular = elsewhere.isEmpty();
+            this.destinations = destinations(context.resources(), elsewhere);
+        }
+
+        String save() throws InterruptedException {
+            List<DataBackup> wanted = regular ? data : List.of();
+            context.stage(WRITE);
             for (DataBackup each : wanted) {
-                destination.target().requireUsable();
-                each.prepare(context);
+                atEach(destination -> {
+                    destination.target().requireUsable();
+                    each.prepare(context, destination.place());
+                });
             }
-            return Optional.empty();
-        } catch (IOException e) {
-            throw failed(destination.to(), e);
-        } catch (ProblemException e) {
-            return Optional.of(e);
+            Set<String> saved = new LinkedHashSet<>();
+            turn.acquire();
+            try {
+                saved.add(saveRecords());
+            } finally {
+                turn.release();
+            }
+            context.stage(DATA);
+            for (DataBackup each : wanted) {
+                atEach(destination -> {
+                    if (!failures.containsKey(destination.to())) {
+                        each.save(context, destination.place()).ifPresent(saved::add);
+                    }
+                });
+            }
+            if (!failures.isEmpty()) {
+                throw failure();
+            }
+            return String.join(", with ", saved);
         }
-    }
 
-    private String saveRecords(JobContext context, Optional<String> elsewhere) throws InterruptedException {
-
-        Destination destination = destination(context.resources(), elsewhere);
-        Path file = dependencies.disk().resolve("backup.new");
-        try {
-            ArchiveName name = name(write(file, destination.passphrase()));
-            long bytes = Files.size(file);
-            context.stage(STORE);
-            destination.target().put(name.toString(), file);
-            context.stage(TIDY);
-            if (elsewhere.isEmpty()) {
-                tidy(context, destination.target(), name, destination.schedule().keep());
+        private void atEach(Step step) throws InterruptedException {
+            for (Destination destination : destinations) {
+                try {
+                    step.at(destination);
+                } catch (IOException e) {
+                    failures.put(destination.to(), failed(destination.to(), e).problem());
+                } catch (ProblemException e) {
+                    context.step(); // a cancellation is not this destination's failure
+                    failures.putIfAbsent(destination.to(), e.problem());
+                }
             }
-            return "%s in %s, %d bytes".formatted(name, destination.to(), bytes);
-        } catch (IOException e) {
-            throw failed(destination.to(), e);
-        } finally {
-            delete(file);
+        }
+
+        private ProblemException failure() {
+            Stream<String> complete = destinations.stream()
+                    .filter(destination -> !failures.containsKey(destination.to()))
+                    .map("The backup in %s is complete."::formatted);
+            return new ProblemException(
+                    destinations.size() == 1
+                            ? failures.values().iterator().next()
+                            : new Problem.Failed(
+                                    "backup_failed",
+                                    Stream.concat(
+                                                    failures.values().stream()
+                                                            .map(Problem::message)
+                                                            .distinct(),
+                                                    complete)
+                                            .collect(Collectors.joining(" "))));
+        }
+
+        private String saveRecords() throws InterruptedException {
+            Path file = dependencies.disk().resolve("backup.new");
+            String places = destinations.stream().map(Destination::to).collect(Collectors.joining(" and "));
+            try {
+                ArchiveName name = name(write(file, destinations.getFirst().passphrase()));
+                List<Destination> stored = new ArrayList<>();
+                context.stage(STORE);
+                atEach(destination -> {
+                    destination.target().put(name.toString(), file);
+                    stored.add(destination);
+                });
+                if (stored.isEmpty()) {
+                    throw failure();
+                }
+                context.stage(TIDY);
+                for (Destination destination : regular ? stored : List.<Destination>of()) {
+                    tidy(context, destination.target(), name, destination.keep());
+                }
+                return "%s in %s, %d bytes".formatted(name, places, Files.size(file));
+            } catch (IOException e) {
+                throw failed(places, e);
+            } finally {
+                delete(file);
+            }
         }
     }
 
@@ -156,7 +219,7 @@ public final class BackupJob implements OperationJob {
      * @throws ProblemException if it cannot be stored, or the stored file differs
      */
     public VerifiedBackup saveVerified(Resources resources) throws InterruptedException {
-        Destination destination = destination(resources, Optional.empty());
+        Destination destination = destinations(resources, Optional.empty()).getFirst();
         String to = destination.to();
         Path file = dependencies.disk().resolve("backup.new");
         Path copy = dependencies.disk().resolve("backup.check");
@@ -172,7 +235,7 @@ public final class BackupJob implements OperationJob {
             return new VerifiedBackup(
                     origin,
                     to.replaceFirst("/*$", "/") + name,
-                    destination.schedule().access().filter(_ -> to.startsWith(BackupSchedule.BUCKET)));
+                    destination.place().access());
         } catch (IOException e) {
             throw failed(to, e);
         } finally {
@@ -182,23 +245,29 @@ public final class BackupJob implements OperationJob {
         }
     }
 
-    private record Destination(BackupSchedule schedule, String to, BackupTarget target, String passphrase) {
+    private record Destination(BackupPlace place, BackupTarget target, String passphrase, int keep) {
+        String to() {
+            return place.to();
+        }
+
         @Override
         public String toString() {
-            return to;
+            return to();
         }
     }
 
-    private Destination destination(Resources resources, Optional<String> elsewhere) {
+    private List<Destination> destinations(Resources resources, Optional<String> elsewhere) {
         Resource<OwnClusterSpec, ClusterStatus> cluster = resources.needOwnCluster();
         BackupSchedule schedule = cluster.spec().backups().orElseThrow(BackupJob::notScheduled);
         String row = cluster.key().specRow();
-        String to = elsewhere.orElse(schedule.to());
-        return new Destination(
-                schedule,
-                to,
-                dependencies.places().at(to, schedule, row, dependencies.seals()),
-                dependencies.seals().open(row + BackupSchedule.PASSPHRASE, schedule.passphrase()));
+        String passphrase = dependencies.seals().open(row + BackupSchedule.PASSPHRASE, schedule.passphrase());
+        return elsewhere
+                .map(to -> List.of(new BackupPlace(to, schedule.access(), schedule.mountPoint())))
+                .orElseGet(schedule::places)
+                .stream()
+                .map(place -> new Destination(
+                        place, dependencies.places().at(place, row, dependencies.seals()), passphrase, schedule.keep()))
+                .toList();
     }
 
     private static ArchiveName name(BackupArchive.Origin origin) {

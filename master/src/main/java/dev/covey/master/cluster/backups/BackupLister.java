@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /** Lists the backups at a destination. If the destination does not respond, a call blocks for a few seconds at most. */
 public record BackupLister(BackupTargetResolver places, StoreSealer seals) {
@@ -31,15 +30,12 @@ public record BackupLister(BackupTargetResolver places, StoreSealer seals) {
         }
     }
 
-    /** Lists a cluster's backups in its configured target; empty if it has no target. */
-    public Found of(Resource<OwnClusterSpec, ?> cluster) {
-        Optional<BackupSchedule> schedule = cluster.spec().backups();
-        if (schedule.isEmpty()) {
-            return new Found(List.of(), "");
-        }
-        String to = schedule.get().to();
+    /** Lists a cluster's backups at one of its destinations. */
+    public Found of(Resource<OwnClusterSpec, ?> cluster, BackupSchedule.BackupPlace place) {
+        String to = place.to();
         try {
-            BackupTarget target = places.at(to, schedule.get(), cluster.key().specRow(), seals);
+            BackupTarget target = places.at(place, cluster.key().specRow(), seals);
+
             String own =
                     ArchiveName.of(cluster.id(), cluster.meta().createdAt()).cluster();
             List<SavedFile> files = in(target).stream()

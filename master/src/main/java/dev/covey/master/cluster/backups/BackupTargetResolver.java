@@ -4,6 +4,7 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.cluster.BackupSchedule;
+import dev.covey.model.cluster.BackupSchedule.BackupPlace;
 import dev.covey.model.cluster.BackupSchedule.BucketAccess;
 import java.net.URI;
 import java.nio.file.Path;
@@ -36,11 +37,11 @@ public record BackupTargetResolver(InstantSource clock) {
                 clock);
     }
 
-    /** Returns the target for a destination, using the schedule's credentials. */
-    BackupTarget at(String to, BackupSchedule schedule, String row, StoreSealer seals) {
-        BackupTarget target = at(to, schedule.access().map(known -> open(known, row, seals)));
+    /** Returns the target for a destination, whose key is sealed for the cluster's row. */
+    BackupTarget at(BackupPlace place, String row, StoreSealer seals) {
+        BackupTarget target = at(place.to(), place.access().map(known -> open(known, row, seals)));
         return target instanceof DirectoryTarget local
-                ? new DirectoryTarget(local.directory(), schedule.mountPoint())
+                ? new DirectoryTarget(local.directory(), place.mountPoint())
                 : target;
     }
 

@@ -64,6 +64,7 @@ import java.util.function.Predicate;
  * @param rolloutOverride The settings of the unfinished roll-out, if it has its own.
  * @param rolloutStatus The state of the rollout of the newest version.
  * @param rebalance Whether instances are moved to keep them spread over zones and workers.
+ * @param stopped Whether it runs no instance and no command.
  * @param dnsName A full name, or a label in Covey's or the cloud's DNS zone; empty for the cluster's name. Covey keeps
  *     the record of a name in that zone.
  * @param publishedName The name that Covey or the cloud points at its load balancers; empty without a DNS zone.
@@ -108,6 +109,7 @@ public record ElasticView(
         Optional<RolloutPolicy> rolloutOverride,
         RolloutStatus rolloutStatus,
         boolean rebalance,
+        boolean stopped,
         String dnsName,
         String publishedName,
         Optional<StackState> stack,
@@ -231,6 +233,7 @@ public record ElasticView(
                         .map(_ -> spec.rollout()),
                 RolloutStatus.latest(context.resources(), id, spec, state, now),
                 settings.rebalance(),
+                settings.stopped(),
                 settings.dnsName(),
                 spec.shape().hasWorkerBalancers()
                         ? ElasticNames.published(context.resources(), id).orElse("")

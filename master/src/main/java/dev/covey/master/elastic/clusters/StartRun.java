@@ -57,6 +57,11 @@ public record StartRun(String cluster, List<String> command) implements Command 
                 spec.shape() instanceof WorkloadShape.Job || !command.isEmpty(),
                 "command",
                 "is required for a service.");
+        if (spec.stopped()) {
+            throw CommandPreconditions.conflict(
+                    "stopped",
+                    "The %s is stopped. Start it first.".formatted(spec.shape().noun()));
+        }
         JobRuns runs = new JobRuns(found, resources, context.now());
         if (runs.running().size() >= MAX_RUNNING) {
             throw CommandPreconditions.conflict(

@@ -114,6 +114,11 @@ final class ElasticReconciler {
 
     /** Returns a plan that creates and deletes at most {@code most} instances each. */
     ReconcilePlan plan(int most) {
+        Optional<ElasticState> stopped =
+                new StopPlanner(cluster, all, resources, context, builder).reconcile(spec, before, most);
+        if (stopped.isPresent()) {
+            return save(stopped.get(), Optional.empty());
+        }
         Optional<String> predecessor = inPlace.predecessor();
         if (predecessor.isPresent()) {
             String why =

@@ -35,8 +35,8 @@ public record ImagePruner() implements Controller {
     private static final String ALL = "all";
     private static final int MAX_AT_ONCE = 20;
 
-    /** A client uploads to a project before it asks for the deploy. */
-    private static final Duration UPLOADS_KEPT_FOR = Duration.ofDays(1);
+    /** A client uploads to a project before it asks for the deploy, and a restore stores files before it uses them. */
+    private static final Duration PROVISIONAL_FOR = Duration.ofDays(1);
 
     /** A change to one of these may begin to use an image. */
     private static final List<Kind> USERS = List.of(GuestKinds.INSTANCE, CoreKinds.CLUSTER, CoreKinds.OPERATION);
@@ -81,8 +81,8 @@ public record ImagePruner() implements Controller {
         var unneeded =
                 managed(resources).filter(image -> !needed.contains(image.id())).toList();
         var unused = unneeded.stream()
-                .filter(image -> !isUpload(image)
-                        || context.time().isAfter(image.meta().createdAt().plus(UPLOADS_KEPT_FOR)))
+                .filter(image -> !isProvisional(image)
+                        || context.time().isAfter(image.meta().createdAt().plus(PROVISIONAL_FOR)))
                 .limit(MAX_AT_ONCE)
                 .toList();
         if (unused.isEmpty() || isPulling(resources)) {
@@ -98,7 +98,7 @@ public record ImagePruner() implements Controller {
 
     private static Stream<Resource<ImageSpec, NoStatus>> managed(Resources resources) {
         return resources.list(GuestKinds.IMAGE).stream()
-                .filter(image -> isUpload(image)
+                .filter(image -> isProvisional(image)
                         || image.spec()
                                 .pulled()
                                 .filter(pulled -> pulled.isManaged(image.name()))
@@ -114,8 +114,9 @@ public record ImagePruner() implements Controller {
                 .flatMap(images -> images);
     }
 
-    private static boolean isUpload(Resource<ImageSpec, NoStatus> image) {
-        return image.meta().labels().containsKey(ProjectSpec.UPLOAD_LABEL);
+    private static boolean isProvisional(Resource<ImageSpec, NoStatus> image) {
+        return image.meta().labels().containsKey(ProjectSpec.UPLOAD_LABEL)
+                || image.meta().labels().containsKey(ImageSpec.RESTORED_LABEL);
     }
 
     private static Stream<String> imagesOf(InstanceSpec instance) {

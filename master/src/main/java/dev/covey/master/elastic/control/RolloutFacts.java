@@ -95,7 +95,7 @@ record RolloutFacts(
                     : RolloutPhase.SUPERSEDED;
         }
         boolean releasing = ReleasePlanner.blocks(spec, state);
-        if (!releasing && isLazy()) {
+        if (spec.stopped() || (!releasing && isLazy())) {
             return RolloutPhase.DEFERRED;
         }
         if (hasHealthyCanaries()) {

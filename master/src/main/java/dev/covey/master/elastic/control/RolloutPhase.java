@@ -12,7 +12,7 @@ public enum RolloutPhase implements StateEnum {
     STALLED,
     /** The canary instances are healthy, and the others wait for another rollout. */
     PAUSED,
-    /** The mode is lazy, so only new instances get the version. */
+    /** The mode is lazy or the cluster is stopped, so only new instances get the version. */
     DEFERRED,
     /** A user has stopped the instance of a stateful service, which gets the version after its start. */
     BLOCKED,

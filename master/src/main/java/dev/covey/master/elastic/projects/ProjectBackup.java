@@ -8,6 +8,7 @@ import dev.covey.master.elastic.projects.ProjectBundle.SavedPart;
 import dev.covey.master.elastic.projects.ProjectBundle.SavedSecret;
 import dev.covey.master.elastic.projects.ProjectBundle.SavedVolume;
 import dev.covey.master.guests.backups.BackupRun;
+import dev.covey.master.guests.backups.BackupServices;
 import dev.covey.master.guests.backups.BackupSubject;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.StoreSealer;
@@ -87,6 +88,24 @@ public record ProjectBackup(String project, String name) implements BackupSubjec
         return resources.get(ElasticKinds.PROJECT, project).stream()
                 .flatMap(found -> ProjectVolumes.all(resources, project, found.spec()).values().stream())
                 .map(PlacedVolume::id);
+    }
+
+    @Override
+    public void afterDeletion(JobContext job, BackupServices services, Optional<Instant> newest)
+            throws InterruptedException {
+        services.steps()
+                .run(
+                        job,
+                        "forget " + project,
+                        ProjectPlan.command(
+                                "delete-backup",
+                                project,
+                                "name " + name,
+                                changes -> changes.updateProject(
+                                        project,
+                                        spec -> spec.withBackedUpAt(spec.backedUpAt()
+                                                .flatMap(last ->
+                                                        newest.map(left -> left.isBefore(last) ? left : last))))));
     }
 
     @Override

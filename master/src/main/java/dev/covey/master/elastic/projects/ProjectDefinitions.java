@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Completes a project's definition with what follows from its earlier version and from the volumes that services share.
@@ -22,6 +23,8 @@ final class ProjectDefinitions {
      * into definitions.
      */
     static final String DECLARED_VOLUME = "image:";
+
+    private static final String STOPPED = "stopped";
 
     private ProjectDefinitions() {}
 
@@ -83,5 +86,28 @@ final class ProjectDefinitions {
                     .forEach(found::add);
         }
         return found;
+    }
+
+    /** Returns whether a definition runs no service and no job. */
+    static boolean isStopped(ProjectDefinition definition) {
+        return definition.services().stream()
+                .allMatch(service -> service.settings().path(STOPPED).asBoolean(false));
+    }
+
+    /** Returns a definition in which all services and jobs are stopped, or none is. */
+    static ProjectDefinition withStopped(ProjectDefinition definition, boolean stopped) {
+        return definition.withServices(definition.services().stream()
+                .map(service -> {
+                    ObjectNode settings = service.settings().deepCopy();
+                    return service.withSettings(stopped ? settings.put(STOPPED, true) : settings.without(STOPPED));
+                })
+                .toList());
+    }
+
+    /** Returns whether a service or a job may write to the volume with this key. */
+    static boolean writesTo(ProjectDefinition definition, String key) {
+        return definition.services().stream()
+                .flatMap(service -> service.volumes().stream())
+                .anyMatch(mount -> mount.volume().equals(key) && !mount.readOnly());
     }
 }

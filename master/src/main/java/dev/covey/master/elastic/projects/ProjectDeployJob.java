@@ -139,19 +139,26 @@ public record ProjectDeployJob(ImagePullJob images, RolloutJob rollouts, JobComm
             result = finish(job, target, version, previous);
         } catch (ProblemException e) {
             job.confirmLeadership(); // the next master goes on instead
-            boolean outdated = previous.filter(old -> mayBeOlderThanData(job.resources(), target, old))
-                    .isPresent();
+            Optional<String> noWayBack = previous.flatMap(old -> whyNoRollback(job, target, old));
             record(
                     job,
                     order.id(),
-                    previous.isPresent() && !outdated ? DeployPhase.ROLLING_BACK : DeployPhase.FAILED,
-                    e.problem().message() + (outdated ? " " + ClusterVersion.NOT_ROLLED_BACK : ""));
+                    previous.isPresent() && noWayBack.isEmpty() ? DeployPhase.ROLLING_BACK : DeployPhase.FAILED,
+                    e.problem().message() + noWayBack.map(" "::concat).orElse(""));
             throw failure(job, target, previous);
         }
         if (rollout.notServed().isPresent()) {
             throw RolloutJob.notServed(result + " " + rollout.notServed().get());
         }
         return result;
+    }
+
+    private static Optional<String> whyNoRollback(JobContext job, ProjectTarget target, ProjectVersion previous) {
+        if (job.spec().type().equals(ProjectInPlaceJob.TYPE)) {
+            return Optional.of("It was not rolled back, because the version before belongs to other data.");
+        }
+        return Optional.of(ClusterVersion.NOT_ROLLED_BACK)
+                .filter(_ -> mayBeOlderThanData(job.resources(), target, previous));
     }
 
     private static boolean mayBeOlderThanData(Resources resources, ProjectTarget target, ProjectVersion version) {
@@ -180,10 +187,17 @@ public record ProjectDeployJob(ImagePullJob images, RolloutJob rollouts, JobComm
                             "name %s, unchanged".formatted(target.name()),
                             changes -> changes.add(
                                     changes.context().newTransaction().delete(version.row(target.id())))));
-            return "Project '%s' is healthy and stays at version %d.".formatted(target.name(), version.number() - 1);
+            return "Project '%s' is %s and stays at version %d."
+                    .formatted(
+                            target.name(),
+                            ProjectDefinitions.isStopped(target.definition()) ? "stopped" : "healthy",
+                            version.number() - 1);
         }
         record(job, target.id(), DeployPhase.DEPLOYED, "");
-        return "Project '%s' runs version %d.".formatted(target.name(), version.number());
+        return (ProjectDefinitions.isStopped(target.definition())
+                        ? "Project '%1$s' is stopped, at version %2$d. Start it with: covey project start %1$s"
+                        : "Project '%s' runs version %d.")
+                .formatted(target.name(), version.number());
     }
 
     /** Rolls the project back if that is due, and returns the operation's failure. */

@@ -28,6 +28,7 @@ import dev.covey.master.platform.kinds.KindCommand;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.master.platform.requests.NodeRequestBroker;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.NoStatus;
 import dev.covey.model.cluster.CoreKinds;
@@ -39,6 +40,7 @@ import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.wire.BackupOwners;
+import dev.covey.wire.v1.StoredBackup;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +58,7 @@ public record ProjectEndpoints(
     private static final QueryParameter VOLUMES =
             QueryParameter.flag("volumes", "Also moves the project's volumes to the trash.");
     private static final QueryParameter REPOSITORY =
-            QueryParameter.text("repository", "The backup repository. Default: the only one.");
+            QueryParameter.text("repository", "The backup repository. Default: the first that has such backups.");
 
     /**
      * The request to deploy a project. It has either a definition or the text of a Compose file.
@@ -95,12 +97,19 @@ public record ProjectEndpoints(
     record BackUpProjectRequest(Optional<String> repository) {}
 
     /**
-     * The request to create a project from a backup.
+     * The request to restore a project from a backup.
      *
      * @param backup A backup's id, or a project's name for its newest backup. Default: the name in the path.
-     * @param repository Default: the only one.
+     * @param repository Default: the first that has such a backup.
+     * @param inPlace Whether the project exists, and gets the backup's data and version. Its present data goes to the
+     *     trash. From the backup of a project with another name, it gets only the data.
+     * @param stopped Whether its services and jobs stay stopped.
      */
-    record RestoreProjectRequest(Optional<String> backup, Optional<String> repository) {}
+    record RestoreProjectRequest(
+            Optional<String> backup,
+            Optional<String> repository,
+            Optional<Boolean> inPlace,
+            Optional<Boolean> stopped) {}
 
     /** One backup of a project, which need not exist any longer. */
     record ProjectBackupView(String id, String project, Instant savedAt, long volumeBytes) {}
@@ -128,7 +137,7 @@ public record ProjectEndpoints(
         api.add(write(
                 RequestMethod.POST,
                 ONE + ":restore",
-                starts("Creates a project from a backup.", RestoreProjectRequest.class),
+                starts("Restores a project from a backup, as a new project or in place.", RestoreProjectRequest.class),
                 this::restore));
         own.forEach(endpoint -> api.admitProjectTokens(
                 endpoint.route().method(),
@@ -165,7 +174,25 @@ public record ProjectEndpoints(
                                         "Deploys an earlier version again, with its images, files and variables.",
                                         RollBackProjectRequest.class)
                                 .withOwnPlan(),
-                        this::rollBack));
+                        this::rollBack),
+                write(
+                        RequestMethod.POST,
+                        ONE + ":start",
+                        new EndpointDoc(
+                                        TAG,
+                                        "Starts the stopped services and jobs of a project, in their order.",
+                                        EndpointDoc.Payload.NONE,
+                                        202,
+                                        EndpointDoc.Payload.of(OperationView.class))
+                                .withoutPlan(),
+                        call -> executor.accept(
+                                call,
+                                new StartProjectDeploy(
+                                        ids.id(),
+                                        context ->
+                                                StartProjectDeploy.starting(call.variable("project"), context, seals),
+                                        true,
+                                        seals))));
     }
 
     private List<ApiEndpoint> uploadEndpoints() {
@@ -327,13 +354,9 @@ public record ProjectEndpoints(
         });
     }
 
-    private RepositoryArchives repository(Optional<String> name) {
-        return RepositoryArchives.find(executor.reader().local(), name, broker, seals);
-    }
-
     private ApiResponse backUp(ApiCall call) {
-        RepositoryArchives repository =
-                repository(call.body(BackUpProjectRequest.class).repository());
+        var repository = RepositoryArchives.find(
+                executor.reader().local(), call.body(BackUpProjectRequest.class).repository(), broker, seals);
         String operation = ids.id();
         return start(call, "backup", context -> {
             var project = context.resources().find(ElasticKinds.PROJECT, call.variable("project"));
@@ -348,20 +371,25 @@ public record ProjectEndpoints(
         });
     }
 
-    private Stream<ProjectBackupView> backups(RepositoryArchives repository) {
-        return repository.list(executor.reader().local()).stream()
-                .filter(BackupOwners::isOfProject)
+    private RepositoryArchives.FoundBackups backups(Optional<String> repository, String nameOrId) {
+        return RepositoryArchives.search(
+                executor.reader().local(),
+                repository,
+                each -> BackupOwners.isOfProject(each)
+                        && (each.getId().equals(nameOrId) || each.getName().equals(nameOrId)),
+                broker,
+                seals);
+    }
+
+    private ApiResponse listBackups(ApiCall call) {
+        List<ProjectBackupView> all = backups(REPOSITORY.of(call), call.variable("project")).backups().stream()
                 .map(backup -> new ProjectBackupView(
                         backup.getId(),
                         backup.getName(),
                         Instant.ofEpochMilli(backup.getSavedMillis()),
-                        backup.getDiskBytes()));
-    }
-
-    private ApiResponse listBackups(ApiCall call) {
-        List<ProjectBackupView> all = backups(repository(REPOSITORY.of(call)))
-                .filter(backup -> backup.project().equals(call.variable("project")))
+                        backup.getDiskBytes()))
                 .toList();
+
         return ApiResponse.json(new ResourceList<>(
                 ListHandler.select(call, all), executor.reader().local().view().revision()));
     }
@@ -371,25 +399,34 @@ public record ProjectEndpoints(
         String name = call.variable("project");
         FieldChecks.that(
                 name.matches(ProjectDefinition.NAME), "project", "up to 40 small letters, digits, - and _", name);
-        RepositoryArchives repository = repository(body.repository());
         String wanted = body.backup().orElse(name);
-        ProjectBackupView backup = backups(repository)
-                .filter(each -> each.id().equals(wanted) || each.project().equals(wanted))
-                .findFirst()
-                .orElseThrow(() -> CommandPreconditions.conflict(
-                        "no_backup",
-                        "There is no backup of a project with the name or the id '%s'.".formatted(wanted)));
+        var found = backups(body.repository(), wanted);
+        RepositoryArchives repository = found.repository();
+        StoredBackup backup =
+                found.newest("There is no backup of a project with the name or the id '%s'.".formatted(wanted));
+
         String operation = ids.id();
         return start(call, "restore", context -> {
             context.actor().require(TokenScope.Verb.UPDATE, GuestKinds.REPOSITORY.plural());
             context.actor().require(TokenScope.Verb.CREATE, ElasticKinds.PROJECT.plural());
+            boolean stopped = body.stopped().orElse(false);
+            if (body.inPlace().orElse(false)) {
+                boolean dataOnly = !backup.getName().equals(name);
+                return ProjectInPlaceJob.start(
+                        context,
+                        operation,
+                        new ProjectInPlaceJob.Parameters(name, repository.name(), backup.getId(), dataOnly, stopped));
+            }
+            if (stopped) {
+                FeatureLevel.of(context.resources().view()).require(3, "A stopped project");
+            }
             ProjectRestoreJob.requireFree(context.resources(), name);
             return ProjectOperations.start(
                     context,
                     operation,
                     ProjectRestoreJob.TYPE,
                     name,
-                    new ProjectRestoreJob.Parameters(name, repository.name(), backup.id()));
+                    new ProjectRestoreJob.Parameters(name, repository.name(), backup.getId(), body.stopped()));
         });
     }
 }

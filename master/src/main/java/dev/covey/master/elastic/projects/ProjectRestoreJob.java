@@ -1,26 +1,20 @@
 package dev.covey.master.elastic.projects;
 
-import dev.covey.master.cluster.JobDependencies;
 import dev.covey.master.cluster.certificates.acme.AcmeAccount;
 import dev.covey.master.elastic.domains.DomainEndpoints;
 import dev.covey.master.elastic.projects.ProjectBundle.SavedDomain;
-import dev.covey.master.elastic.projects.ProjectBundle.SavedImage;
 import dev.covey.master.elastic.projects.ProjectBundle.SavedPart;
 import dev.covey.master.elastic.projects.ProjectBundle.SavedVolume;
-import dev.covey.master.guests.archives.ArchiveTransfer;
-import dev.covey.master.guests.backups.RepositoryArchives;
-import dev.covey.master.guests.instances.AutomaticMounts;
-import dev.covey.master.guests.placement.PlacedVolume;
-import dev.covey.master.guests.scheduler.VolumeRoom;
+import dev.covey.master.guests.backups.BackupFill;
+import dev.covey.master.guests.backups.BackupServices;
 import dev.covey.master.guests.scheduler.WorkerInventory;
-import dev.covey.master.guests.secrets.SecretKind;
 import dev.covey.master.platform.claims.ClaimRegistry;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.CommandSequence;
 import dev.covey.master.platform.http.RequestBinder;
-import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.model.DisplayNames;
+import dev.covey.model.Key;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.StoredAt;
 import dev.covey.model.claims.ClaimedItem;
@@ -33,24 +27,16 @@ import dev.covey.model.elastic.ProjectDefinition.VolumeDefinition;
 import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.CopiedGrowth;
-import dev.covey.model.guests.storage.ImageBlob;
-import dev.covey.model.guests.storage.ImageSpec;
-import dev.covey.model.guests.storage.PulledImage;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.json.Json;
 import dev.covey.model.net.SiteAddress;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.wire.v1.ArchiveRequest;
-import dev.covey.wire.v1.NodeReply;
 import java.io.IOException;
-import java.io.InputStream;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
@@ -59,24 +45,20 @@ import tools.jackson.databind.node.ObjectNode;
  * Creates a project from a backup: first its images and its data, and then its services, as a deploy does. It
  * overwrites nothing. If it fails before the project exists, it deletes the volumes that it has made.
  */
-public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) implements OperationJob {
+public record ProjectRestoreJob(BackupServices services, ProjectDeployJob deploys) implements OperationJob {
 
     static final String TYPE = "project-restore";
 
-    private static final String IMAGES = "Restore its images and files";
-    private static final String DATA = "Restore its data";
-
     /** The repository's name is under {@link RepositorySpec#PARAMETER}, so that nothing deletes from it meanwhile. */
     @StoredAt("parameters/project-restore")
-    record Parameters(String project, String repository, String backup) {}
+    record Parameters(String project, String repository, String backup, Optional<Boolean> stopped) {}
 
     /** Refuses a name that a project has. */
     static void requireFree(Resources resources, String name) {
         if (resources.named(ElasticKinds.PROJECT, name).isPresent()) {
             throw CommandPreconditions.conflict(
                     "project_exists",
-                    "Project '%s' exists. Restore the backup under another name, or delete the project first."
-                            .formatted(name));
+                    "Project '%s' exists. Restore the backup in place, or under another name.".formatted(name));
         }
     }
 
@@ -87,7 +69,7 @@ public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) 
 
     @Override
     public List<String> stages() {
-        return List.of(IMAGES, DATA, ProjectDeployJob.CHECK, ProjectDeployJob.DEPLOY);
+        return List.of(SavedProject.IMAGES, SavedProject.DATA, ProjectDeployJob.CHECK, ProjectDeployJob.DEPLOY);
     }
 
     @Override
@@ -104,33 +86,29 @@ public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) 
     private final class Restore {
         private final JobContext job;
         private final Parameters asked;
-        private final RepositoryArchives repository;
+        private final SavedProject saved;
+        private final BackupFill fill;
         private final String id;
 
         Restore(JobContext job, Parameters asked) {
             this.job = job;
             this.asked = asked;
-            this.repository = RepositoryArchives.find(
-                    job.resources(), Optional.of(asked.repository()), jobs.broker(), jobs.seals());
+            this.saved = SavedProject.in(asked.repository(), asked.project(), job, services);
+            this.fill = new BackupFill(job, services);
+
             this.id = UUID.nameUUIDFromBytes(Json.utf8(job.operation() + " project"))
                     .toString();
         }
 
         String run() throws InterruptedException, IOException {
-            job.stage(IMAGES);
-            ProjectBundle bundle = readBundle();
+            job.stage(SavedProject.IMAGES);
+            ProjectBundle bundle = saved.read(asked.backup());
             if (!job.resources().exists(ElasticKinds.PROJECT, id)) {
                 requireFree(job.resources(), asked.project());
                 restoreData(bundle);
             }
-            Map<String, String> images = new TreeMap<>();
-            bundle.serviceImages()
-                    .forEach((service, digest) -> images.put(
-                            service,
-                            ProjectUploads.find(job.resources(), asked.project(), digest)
-                                    .orElseThrow()
-                                    .id()));
-            Map<String, String> withData = new TreeMap<>(images);
+            Map<String, String> withData = saved.images(bundle);
+
             bundle.parts().stream()
                     .filter(part -> !part.service().isEmpty())
                     .forEach(part -> withData.put(
@@ -138,7 +116,9 @@ public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) 
                             job.resources()
                                     .find(GuestKinds.IMAGE, imageOf(part))
                                     .id()));
-            ProjectDefinition definition = definition(bundle);
+            boolean stopped = asked.stopped().orElse(false);
+            ProjectDefinition definition =
+                    stopped ? ProjectDefinitions.withStopped(definition(bundle), true) : definition(bundle);
             var _ = deploys.deploy(
                     job,
                     new DeployOrder(id, asked.project(), "", definition, Map.of(), withData, Optional.empty()),
@@ -146,59 +126,13 @@ public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) 
             for (SavedDomain domain : bundle.domains()) {
                 restore(domain, bundle);
             }
-            return "Project '%s' is restored from backup %s.".formatted(asked.project(), asked.backup());
-        }
-
-        /** Also restores the images. */
-        private ProjectBundle readBundle() throws IOException, InterruptedException {
-            ProjectBundle bundle = repository.read(job, "bundle " + jobs.clock().nanos(), asked.backup(), in -> {
-                ProjectBundle read = ProjectBundle.read(in);
-                return read.imageBackup().isPresent() ? read : readImages(read, in);
-            });
-            Optional<String> images = bundle.imageBackup();
-            return images.isEmpty()
-                    ? bundle
-                    : repository.read(
-                            job, "images " + jobs.clock().nanos(), images.get(), in -> readImages(bundle, in));
-        }
-
-        private ProjectBundle readImages(ProjectBundle bundle, InputStream in)
-                throws IOException, InterruptedException {
-            // Masters keep only the files that an image lists.
-            for (SavedImage image : bundle.images()) {
-                register(image, false);
-            }
-            for (ImageBlob blob : bundle.blobs()) {
-                jobs.images().append(blob.digest(), blob.bytes(), in);
-            }
-
-            for (SavedImage image : bundle.images()) {
-                register(image, true);
-            }
-            return bundle;
-        }
-
-        private void register(SavedImage image, boolean complete) throws InterruptedException {
-            ImageSpec old = image.spec();
-            String name = "%s/%s@%.12s"
+            return "Project '%s' is restored from backup %s.%s"
                     .formatted(
                             asked.project(),
-                            DisplayNames.prefix(image.name().replaceAll(".*/|@.*", ""), 50),
-                            old.digest());
-            var spec = new ImageSpec(
-                    old.digest(),
-                    old.bytes(),
-                    old.layout(),
-                    complete,
-                    Optional.empty(),
-                    old.pulled()
-                            .map(pulled -> new PulledImage(
-                                    name, pulled.reference(), "", true, pulled.layers(), pulled.declares())));
-            jobs.steps()
-                    .run(
-                            job,
-                            "image %.12s %s".formatted(old.digest(), complete),
-                            ProjectUploads.register(asked.project(), name, spec));
+                            asked.backup(),
+                            ProjectDefinitions.isStopped(definition)
+                                    ? " Start it with: covey project start " + asked.project()
+                                    : "");
         }
 
         private String imageOf(SavedPart part) {
@@ -207,30 +141,29 @@ public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) 
         }
 
         private String volumeId(SavedPart part, SavedVolume volume) {
-            return UUID.nameUUIDFromBytes(Json.utf8("%s %d %s %s"
-                            .formatted(job.operation(), job.spec().attempt(), part.backup(), volume.key())))
-                    .toString();
+            return fill.idOf(part.backup() + " " + volume.key());
         }
 
+        /** Of a volume that two parts have, the second copy is discarded. */
         private void restoreData(ProjectBundle bundle) throws InterruptedException {
-            job.stage(DATA);
-            boolean created = false;
-            try {
+            job.stage(SavedProject.DATA);
+            Key key = new Key(ElasticKinds.PROJECT, id);
+            fill.orDiscard(key, List.of(), () -> {
                 for (SavedPart part : bundle.parts()) {
                     // Services that share volumes need them on one worker.
-                    String node = jobs.steps().once(job, "worker " + part.node(), () -> worker(part.node()));
-                    jobs.steps()
-                            .run(
-                                    job,
-                                    "volumes " + part.backup(),
-                                    ProjectPlan.command(
-                                            "restore",
-                                            id,
-                                            "name " + asked.project(),
-                                            changes -> createVolumes(changes, bundle, part, node)));
-                    var _ = jobs.steps().once(job, "filled " + part.backup(), () -> fill(part, node));
+                    String node = services.steps().once(job, "worker " + part.node(), () -> worker(part.node()));
+                    fill.commit("volumes " + part.backup(), key, changes -> createVolumes(changes, bundle, part, node));
+                    fill.read(
+                            "fill " + part.backup(),
+                            saved.repository().source(job.resources(), node, part.backup()),
+                            node,
+                            part.volumes().stream()
+                                    .map(volume -> volumeId(part, volume))
+                                    .toList(),
+                            Optional.of(imageOf(part))
+                                    .filter(_ -> !part.service().isEmpty()));
                 }
-                jobs.steps()
+                services.steps()
                         .run(
                                 job,
                                 "project",
@@ -239,94 +172,35 @@ public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) 
                                         id,
                                         "name " + asked.project(),
                                         changes -> createProject(changes, bundle)));
-                created = true;
-            } finally {
-                if (!created && !job.isSuspended()) {
-                    jobs.steps()
-                            .run(
-                                    job,
-                                    "discard",
-                                    ProjectPlan.command(
-                                            "restore", id, "name " + asked.project(), this::discardVolumes));
-                }
-            }
+            });
         }
 
         private String worker(String original) {
-            WorkerInventory workers = new WorkerInventory(job.resources(), _ -> false);
-            return job.resources().view().ids(CoreKinds.NODE).stream()
-                    .filter(workers::isOpen)
-                    .max(Comparator.<String, Boolean>comparing(original::equals)
-                            .thenComparingLong(workers::freeDiskBytes))
-                    .orElseThrow(() -> ProjectOperations.failed("no_worker", "No worker for instances is ready."));
+            return job.resources().exists(CoreKinds.NODE, original)
+                            && new WorkerInventory(job.resources(), _ -> false).isOpen(original)
+                    ? original
+                    : BackupFill.roomiestWorker(job.resources());
         }
 
-        private void createVolumes(ChangeSequence changes, ProjectBundle bundle, SavedPart part, String node) {
+        private void createVolumes(CommandSequence changes, ProjectBundle bundle, SavedPart part, String node) {
             for (SavedVolume volume : part.volumes()) {
-                VolumeSpec spec = VolumeSpec.of(volume.bytes(), "", new VolumeSpec.Origin(node, "", ""))
-                        .withGrowth(volume.growth().map(CopiedGrowth::growth));
-                VolumeRoom.require(
-                        changes.resources(),
-                        spec,
-                        node,
-                        spec.reservedBytes(
-                                volume.growth().map(CopiedGrowth::usedBytes).orElse(0L)));
-                VolumeDefinition named = bundle.definition().volumes().stream()
-                        .filter(each -> each.key().equals(volume.key()))
-                        .findFirst()
-                        .orElseGet(() -> new VolumeDefinition(volume.key(), "", false, "", Json.object()));
-                ResourceMeta meta = ResourceMeta.first(
+                fill.create(
+                        changes,
                         volumeId(part, volume),
-                        changes.freeName(GuestKinds.VOLUME, ProjectVolumes.nameOf(asked.project(), named)),
-                        changes.context().now());
-                changes.add(changes.context().newTransaction().create(meta, spec.filledBy(job.operation())));
+                        saved.nameOf(volume, bundle),
+                        VolumeSpec.of(volume.bytes(), "", new VolumeSpec.Origin(node, "", ""))
+                                .withGrowth(volume.growth().map(CopiedGrowth::growth)),
+                        volume.growth().map(CopiedGrowth::usedBytes).orElse(0L));
             }
         }
 
-        /** Returns the part's id. */
-        private String fill(SavedPart part, String node) throws InterruptedException {
-            var sink = new ArchiveTransfer.End(
-                    node,
-                    ArchiveRequest.newBuilder()
-                            .setFill(ArchiveRequest.VolumeSink.newBuilder()
-                                    .addAllVolumes(part.volumes().stream()
-                                            .map(volume -> volumeId(part, volume))
-                                            .toList()))
-                            .build());
-            String step = "fill " + part.backup();
-            try (var transfer = ArchiveTransfer.between(
-                    job, step, repository.source(job.resources(), part.backup()), sink, jobs.broker(), jobs.tasks())) {
-                var _ = transfer.next(); // the manifest
-                if (transfer.next().getArchive().getFilledDisks()
-                        != part.volumes().size()) {
-                    throw ProjectOperations.failed("restore_failed", "A part of the backup lacks a volume.");
-                }
-                for (NodeReply reply = transfer.next(); !reply.hasExitCode(); reply = transfer.next()) {
-                    if (reply.hasContent()) {
-                        var image = new ImageSpec(
-                                reply.getContent().getDigest(),
-                                reply.getContent().getLength(),
-                                ImageSpec.Layout.ARCHIVE,
-                                false);
-                        deploys.images().receiver().store(job, transfer.sink(), imageOf(part), image);
-                    }
-                }
-                return part.backup();
-            } catch (IOException e) {
-                throw ProjectOperations.failed(
-                        "restore_failed",
-                        "Cannot store the files of service '%s': %s.".formatted(part.service(), e.getMessage()));
-            }
-        }
-
-        /** A volume that two parts have is taken from the first. */
         private void createProject(ChangeSequence changes, ProjectBundle bundle) {
             requireFree(changes.resources(), asked.project());
             ProjectSpec project = ProjectSpec.EMPTY;
             for (SavedPart part : bundle.parts()) {
-                for (SavedVolume saved : part.volumes()) {
-                    if (!project.volumes().containsKey(saved.key())) {
-                        project = complete(changes, project, volumeId(part, saved), saved.key(), bundle);
+                for (SavedVolume volume : part.volumes()) {
+                    if (!project.volumes().containsKey(volume.key())) {
+                        project = complete(changes, project, volumeId(part, volume), volume.key(), bundle);
                     }
                 }
                 changes.resources()
@@ -340,54 +214,23 @@ public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) 
                                                 .next(),
                                         image.spec())));
             }
-            discardVolumes(changes);
             changes.add(changes.context()
                     .newTransaction()
                     .create(
                             ResourceMeta.first(
                                     id, asked.project(), changes.context().now()),
                             project));
-            bundle.secrets().stream()
-                    .filter(secret -> changes.resources()
-                            .named(GuestKinds.SECRET, secret.name())
-                            .isEmpty())
-                    .forEach(secret -> changes.add(new SecretKind(jobs.seals(), List.of())
-                            .declare()
-                            .command("create", WriteRequest.of("", Json.tree(secret)))));
-        }
-
-        /**
-         * Returns the service and the VOLUME that a saved volume belongs to, if the project's file does not name it.
-         */
-        private Optional<VolumeSpec.DeclaredBy> declaredBy(String key, ProjectBundle bundle) {
-            return Optional.of(key)
-                    .filter(_ -> key.startsWith(ProjectDefinitions.DECLARED_VOLUME)
-                            && bundle.definition().volumes().stream()
-                                    .noneMatch(volume -> volume.key().equals(key)))
-                    .map(_ -> new VolumeSpec.DeclaredBy(
-                            AutomaticMounts.ownerIn(
-                                    id, key.substring(ProjectDefinitions.DECLARED_VOLUME.length(), key.indexOf('/'))),
-                            key.substring(key.indexOf('/'))));
+            saved.addSecrets(changes, bundle);
         }
 
         /** Ends the filling of a volume, and returns the project, which owns it unless one of its services does. */
         private ProjectSpec complete(
                 ChangeSequence changes, ProjectSpec project, String volumeId, String key, ProjectBundle bundle) {
             var volume = changes.resources().require(GuestKinds.VOLUME, volumeId);
-            Optional<VolumeSpec.DeclaredBy> service = declaredBy(key, bundle);
+            Optional<VolumeSpec.DeclaredBy> service = SavedProject.declaredBy(id, key, bundle);
             changes.write(
                     builder -> builder.update(volume, volume.spec().filledBy("").withDeclaredBy(service)));
             return service.isPresent() ? project : project.withVolume(key, new ProjectSpec.OwnedVolume(volumeId, ""));
-        }
-
-        private void discardVolumes(ChangeSequence changes) {
-            changes.resources().list(GuestKinds.VOLUME).stream()
-                    .filter(volume -> volume.spec().filling().equals(job.operation()))
-                    .forEach(volume -> {
-                        TransactionBuilder builder = changes.context().newTransaction();
-                        PlacedVolume.of(changes.resources(), volume).delete(builder);
-                        changes.add(builder);
-                    });
         }
 
         /**
@@ -465,7 +308,7 @@ public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) 
             boolean declared = bundle.definition().services().stream()
                     .flatMap(each -> each.domains().stream())
                     .anyMatch(each -> SiteAddress.parse(each.name()).toString().equals(domain.name()));
-            jobs.steps()
+            services.steps()
                     .run(
                             job,
                             "domain %.16s".formatted(Sha256Digests.hex(domain.name())),
@@ -476,7 +319,7 @@ public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) 
                                         service,
                                         request,
                                         changes.context().ids().id(),
-                                        jobs.seals()));
+                                        services.seals()));
                                 var stored = changes.resources().require(ElasticKinds.DOMAIN, added);
                                 if (domain.acme().isPresent()) {
                                     TransactionBuilder builder = changes.context()
@@ -484,7 +327,7 @@ public record ProjectRestoreJob(JobDependencies jobs, ProjectDeployJob deploys) 
                                             .update(stored, stored.spec().withAcme(domain.acme()));
                                     if (AcmeAccount.of(changes.resources().view())
                                             .isEmpty()) {
-                                        AcmeAccount.generate(jobs.seals())
+                                        AcmeAccount.generate(services.seals())
                                                 .putIfAbsent(changes.resources().view(), builder);
                                     }
                                     changes.add(builder);

@@ -13,6 +13,7 @@ import dev.covey.master.guests.groups.JobRun;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.model.ProblemException;
+import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.HealthCheck;
@@ -184,6 +185,10 @@ final class ProjectRollout {
                 .orElseThrow(() -> failure(name, "It was deleted."))
                 .spec()
                 .definition();
+        if (spec.stopped()) {
+            job.log(name + ": It is stopped.");
+            return true;
+        }
         // A new value of a secret may have started a newer version since.
         RolloutStatus status = RolloutStatus.of(
                 resources,
@@ -200,6 +205,11 @@ final class ProjectRollout {
         boolean released = ElasticState.of(resources.view(), service.id())
                 .flatMap(state -> state.failedRelease(service.version()))
                 .isEmpty();
+        if (ElasticState.of(resources.view(), service.id())
+                .filter(state -> state.status().state() == ClusterStatus.State.STOPPED)
+                .isPresent()) {
+            return false; // its controller has yet to start it
+        }
         return switch (status.phase()) {
             case COMPLETE -> isServing(name, service, spec, resources);
             case RELEASING, PROGRESSING, SUPERSEDED -> waiting(name, status.message());
@@ -230,6 +240,7 @@ final class ProjectRollout {
                 .findAny()
                 .isPresent();
         if (state.healthy() < Math.min(state.size(), spec.scale().minSize()) || predecessor) {
+
             if (hasWaited(service, spec.lifecycle().timeout(true).plus(service.settling()))) {
                 throw failure(name, state.status().why());
             }

@@ -56,6 +56,8 @@ public record ProjectView(
         UPDATING,
         /** All services are healthy. */
         ACTIVE,
+        /** No service and no job runs. */
+        STOPPED,
         /** A service is unhealthy or missing. */
         DEGRADED,
         /** The last deploy has neither succeeded nor been rolled back. */
@@ -144,19 +146,24 @@ public record ProjectView(
                                 .map(entry -> "Service '%s' was deleted. Deploy the project again."
                                         .formatted(entry.getKey())),
                         services.stream()
-                                .filter(service -> service.state() != ClusterStatus.State.ACTIVE)
+                                .filter(service -> service.state() != ClusterStatus.State.ACTIVE
+                                        && service.state() != ClusterStatus.State.STOPPED)
                                 .map(service -> service.name() + ": " + service.why()))
                 .findFirst();
         boolean updating = operation
                 .filter(each -> !each.spec().type().equals(ProjectBackupJob.TYPE))
                 .isPresent();
+        ProjectState atRest = !services.isEmpty()
+                        && services.stream().allMatch(service -> service.state() == ClusterStatus.State.STOPPED)
+                ? ProjectState.STOPPED
+                : ProjectState.ACTIVE;
         return new ProjectView(
                 ResourceHeader.of(resource),
                 updating
                         ? ProjectState.UPDATING
                         : failure.isPresent()
                                 ? ProjectState.FAILED
-                                : fault.isPresent() ? ProjectState.DEGRADED : ProjectState.ACTIVE,
+                                : fault.isPresent() ? ProjectState.DEGRADED : atRest,
                 failure.filter(_ -> !updating).or(() -> fault).orElse(""),
                 versions.stream()
                         .filter(version -> version.phase() == DeployPhase.DEPLOYED)

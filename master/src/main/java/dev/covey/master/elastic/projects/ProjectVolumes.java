@@ -84,16 +84,13 @@ record ProjectVolumes(ProjectTarget target, ChangeSequence changes) {
     }
 
     private void requireUsable(VolumeDefinition volume) {
-        boolean written = target.definition().services().stream()
-                .flatMap(service -> service.volumes().stream())
-                .anyMatch(mount -> mount.volume().equals(volume.key()) && !mount.readOnly());
         var found = changes.resources()
                 .named(GuestKinds.VOLUME, volume.name())
                 .orElseThrow(() -> CommandPreconditions.conflict(
                         "no_volume",
                         "It is external, and does not exist. Create it with 'covey volume create %s'."
                                 .formatted(volume.name())));
-        if (written) {
+        if (ProjectDefinitions.writesTo(target.definition(), volume.key())) {
             requireNotForeign(found);
         }
     }

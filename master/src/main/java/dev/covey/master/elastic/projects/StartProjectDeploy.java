@@ -139,6 +139,15 @@ record StartProjectDeploy(
                 Optional.of(version.number()));
     }
 
+    /** Returns the request to run all services and jobs of the current version. */
+    static DeployOrder starting(String name, CommandContext context, StoreSealer seals) {
+        var project = context.resources().find(ElasticKinds.PROJECT, name);
+        Optional<Integer> current =
+                ProjectVersion.current(context.resources().view(), project.id()).map(ProjectVersion::number);
+        DeployOrder order = repeating(name, current, context, seals);
+        return order.withDefinition(ProjectDefinitions.withStopped(order.definition(), false));
+    }
+
     @Override
     public Kind kind() {
         return CoreKinds.OPERATION;

@@ -177,7 +177,7 @@ public final class TrashedProjects implements TrashRestorer {
 
     @Override
     public boolean handles(TrashSpec entry) {
-        return entry.isOf(ElasticKinds.PROJECT);
+        return entry.isOf(ElasticKinds.PROJECT) && entry.cause() == TrashSpec.TrashCause.DELETED;
     }
 
     @Override

@@ -42,6 +42,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param aliases Further host names in its network.
  * @param rollout How instances are replaced after a change, unless a roll-out has settings of its own.
  * @param rebalance Whether instances are moved to keep them spread over zones and workers.
+ * @param stopped Whether it runs no instance and no command. It keeps its settings and its volumes.
  * @param dnsName A full DNS name, or a label in Covey's or the cloud's DNS zone; empty for its own name.
  */
 public record ElasticSettings(
@@ -57,6 +58,7 @@ public record ElasticSettings(
 
         @Setting(byDefault = "{}") RolloutPolicy rollout,
         @Setting(byDefault = "true") boolean rebalance,
+        @Setting(byDefault = "false") boolean stopped,
         @Setting(byDefault = "\"\"", label = "NAME") String dnsName,
         @FlattenedFields BastionSettings bastion,
         @FlattenedFields ElasticVpnSettings vpn) {
@@ -128,6 +130,7 @@ public record ElasticSettings(
                 spec.aliases(),
                 spec.defaultRollout(),
                 spec.rebalance(),
+                spec.stopped(),
                 spec.dnsName(),
                 BastionSettings.of(spec),
                 ElasticVpnSettings.of(spec));
@@ -237,7 +240,8 @@ public record ElasticSettings(
                 before.flatMap(ElasticSpec::rollbackTo),
                 jobs,
                 aliases,
-                access);
+                access,
+                stopped);
     }
 
     private void checkShape(Optional<ElasticSpec> before) {
@@ -285,6 +289,7 @@ public record ElasticSettings(
             return;
         }
         template.requireNoContainerSettings("cannot be set in a cloud or for a cluster that serves a VPN route.");
+        FieldChecks.require(!stopped, "stopped", "cannot be set in a cloud or for a cluster that serves a VPN route.");
         String field = template.cloud().isEmpty() ? "vpnRoute" : "cloud";
         FieldChecks.require(
                 listener.clients().equals(ClientPolicy.DEFAULT),

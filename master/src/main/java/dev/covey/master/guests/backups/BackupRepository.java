@@ -1,6 +1,7 @@
 package dev.covey.master.guests.backups;
 
 import dev.covey.master.guests.archives.ArchiveTransfer;
+import dev.covey.master.guests.placement.NewestCopy;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobContext;
@@ -87,8 +88,7 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
     Optional<BackupSchedule> clusterSchedule(Resources resources) {
         return ClusterRepositories.schedule(resources)
                 .filter(_ -> ClusterRepositories.current(resources)
-                        .filter(each -> each.key().equals(key))
-                        .isPresent());
+                        .anyMatch(each -> each.key().equals(key)));
     }
 
     /** Returns what a worker needs to open it, with the secrets. */
@@ -114,7 +114,7 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
 
     /** Has a worker carry out an action, once in a job, and waits for its end. */
     void ask(JobContext job, RepositoryRequest.Builder action, BackupServices services) throws InterruptedException {
-        String step = action.getActionCase().name();
+        String step = "%s %.8s".formatted(action.getActionCase(), key.id());
         String worker = services.steps().once(job, step + " worker", () -> worker(job.resources()));
         services.broker()
                 .start(job, step, worker, request(action, services.seals()))
@@ -179,6 +179,12 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
                         .build());
     }
 
+    /** The same for a worker that gets the data, which reads it itself if it can. */
+    ArchiveTransfer.End sourceNear(Resources resources, String node, String backup, StoreSealer seals) {
+        return source(
+                spec.node().isEmpty() && !NewestCopy.isGone(resources, node) ? node : worker(resources), backup, seals);
+    }
+
     /** Returns its operations of the types that match. */
     OperationHistory history(Resources resources, Predicate<Resource<OperationSpec, OperationStatus>> wanted) {
         return OperationHistory.of(
@@ -189,15 +195,16 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
     /** Returns the newest matching operation that is using it, or waits for it. */
     Optional<Resource<OperationSpec, OperationStatus>> unfinished(
             Resources resources, Predicate<Resource<OperationSpec, OperationStatus>> wanted) {
-        return history(
-                        resources,
-                        each -> wanted.test(each)
-                                && each.status()
-                                        .filter(status ->
-                                                status.attempt() == each.spec().attempt()
-                                                        && status.state().ended())
-                                        .isEmpty())
+        return history(resources, each -> wanted.test(each) && isUnfinished(each))
                 .newest();
+    }
+
+    static boolean isUnfinished(Resource<OperationSpec, OperationStatus> operation) {
+        return operation
+                .status()
+                .filter(status -> status.attempt() == operation.spec().attempt()
+                        && status.state().ended())
+                .isEmpty();
     }
 
     /** Returns the history of its scheduled backups or checks. */
@@ -231,7 +238,7 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
         Instant due = history.newest()
                 .filter(BackupRepository::succeeded)
                 .map(last -> last.meta().createdAt().plus(interval))
-                .orElse(spec.since());
+                .orElse(spec.isOfCluster() ? spec.since().plus(interval) : spec.since());
         return history.next(spec.since(), due, Duration.ofHours(check ? 24 : 1)).filter(_ -> interval.isPositive());
     }
 

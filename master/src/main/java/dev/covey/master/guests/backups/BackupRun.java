@@ -9,12 +9,14 @@ import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.RepositorySchedule;
 import dev.covey.pki.Sha256Digests;
+import dev.covey.wire.BackupOwners;
 import dev.covey.wire.v1.ArchiveReply;
 import dev.covey.wire.v1.ArchiveRequest;
 import dev.covey.wire.v1.RepositoryRequest;
 import dev.covey.wire.v1.StoredBackup;
 import java.io.IOException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /** One job's turn at saving to a repository. Its methods block, and are for that job's thread. */
@@ -118,7 +120,7 @@ public final class BackupRun {
         if (difference) {
             read.setDifferenceIn(repositoryId()).setBackup(backup.getId()).setFromScratch(fromScratch);
         }
-        if (read.getVolumesCount() > 0 && mayBuildOnEarlier()) {
+        if (mayBuildOnEarlier()) {
             read.setSeries(series(backup, fromScratch));
         }
         var source = new ArchiveTransfer.End(
@@ -199,8 +201,26 @@ public final class BackupRun {
                                 .setHourly(rules.keepHourly())
                                 .setDaily(rules.keepDaily())
                                 .setWeekly(rules.keepWeekly())
-                                .setMonthly(rules.keepMonthly())),
+                                .setMonthly(rules.keepMonthly())
+                                .setLeavesData(!isTimeToTidy(saved))),
                 services);
+    }
+
+    /**
+     * Freeing space costs what the repository has, not what has changed. So it follows only the first backup of a day,
+     * and the first after a change of the rules. A list of images is saved too seldom to tell.
+     */
+    private boolean isTimeToTidy(List<BackupSubject> saved) {
+        long since = Math.max(
+                began().truncatedTo(ChronoUnit.DAYS).toEpochMilli(),
+                repository.spec().since().toEpochMilli());
+        return saved.stream()
+                .map(BackupSubject::owner)
+                .filter(owner -> saved.size() == 1 || !owner.equals(BackupOwners.IMAGES))
+                .flatMap(owner -> earlier.stream()
+                        .filter(each -> each.getInstance().equals(owner))
+                        .limit(1))
+                .anyMatch(newest -> newest.getSavedMillis() < since);
     }
 
     boolean isSuspect() {

@@ -1,10 +1,12 @@
 package dev.covey.master.guests.backups;
 
+import dev.covey.master.platform.operations.JobContext;
 import dev.covey.model.Resource;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -42,4 +44,8 @@ public interface BackupSubject {
 
     /** Saves it, and returns the backup's id. Blocks. A resumed job calls this again. */
     String save(BackupRun run) throws IOException, InterruptedException;
+
+    /** Learns that one of its backups was deleted, and when the newest one that is left was saved. Blocks. */
+    default void afterDeletion(JobContext job, BackupServices services, Optional<Instant> newest)
+            throws InterruptedException {}
 }

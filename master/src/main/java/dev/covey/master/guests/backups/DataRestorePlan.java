@@ -3,6 +3,8 @@ package dev.covey.master.guests.backups;
 import dev.covey.master.guests.placement.LostServers;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.operations.OperationHistory;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.NoStatus;
 import dev.covey.model.PluralForms;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.BackupSchedule;
@@ -11,12 +13,15 @@ import dev.covey.model.cluster.OperationSpec;
 import dev.covey.model.cluster.nodes.NodePurpose;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
+import dev.covey.model.cluster.nodes.ProgramSet;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.PoolSpec;
+import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +42,7 @@ public final class DataRestorePlan {
     private final List<Resource<NodeSpec, NodeStatus>> workers;
     private final List<String> silent;
     private final List<String> missingPools;
+    private final List<String> lostPools;
     /** The places of the repositories that the machine has found, by id, newest first. */
     private final Map<String, String> found = new LinkedHashMap<>();
 
@@ -59,8 +65,14 @@ public final class DataRestorePlan {
      *
      * @param replaced id of the node that the machine becomes
      * @param destination where the backup was found, which need not be where it was written
+     * @param lostPools names of the shared pools whose data is gone; no machine can tell that from a missing mount
      */
-    public DataRestorePlan(Resources saved, String replaced, String destination, Surroundings machine) {
+    public DataRestorePlan(
+            Resources saved, String replaced, String destination, List<String> lostPools, Surroundings machine) {
+        this.lostPools = lostPools.stream()
+                .map(name -> sharedPool(saved, name))
+                .distinct()
+                .toList();
         this.saved = saved;
         this.replaced = replaced;
         boolean hasData = ClusterRepositories.all(saved).findAny().isPresent();
@@ -83,6 +95,13 @@ public final class DataRestorePlan {
                         .ifPresent(place -> found.put(repository.id(), place)));
     }
 
+    private static String sharedPool(Resources saved, String name) {
+        var pool =
+                saved.named(GuestKinds.POOL, name).filter(found -> found.spec().isShared());
+        FieldChecks.that(pool.isPresent(), "POOL", "a shared pool in the backup", name);
+        return pool.orElseThrow().id();
+    }
+
     /** A restore excludes all other masters. */
     private boolean keepsItsPlace(Resource<NodeSpec, NodeStatus> node) {
         return !node.id().equals(replaced) && !node.spec().master();
@@ -93,9 +112,30 @@ public final class DataRestorePlan {
         return !repositories().isEmpty();
     }
 
-    /** The newest repository counts even if it is not there yet, so that older data never takes its place. */
+    /** Returns what the machine needs in order to read the data, and to do the work of the node that it replaces. */
+    public List<ProgramSet> programs() {
+        if (!hasData()) {
+            return List.of();
+        }
+        NodeSpec node = saved.require(CoreKinds.NODE, replaced).spec();
+        List<ProgramSet> sets = new ArrayList<>(ProgramSet.forPurposes(
+                node.purposes().stream().filter(node::serves).toList()));
+        if (node.serves(NodePurpose.INSTANCES)
+                && saved.stream(GuestKinds.WORKER_INSTANCE)
+                        .anyMatch(
+                                instance -> !instance.spec().options().machine().isEmpty())) {
+            sets.add(ProgramSet.MACHINES);
+        }
+        sets.add(ProgramSet.BACKUPS);
+        return List.copyOf(sets);
+    }
+
+    /** Unless one with the newest data is there, the restore waits for it, so that older data never takes its place. */
     private List<String> repositories() {
-        return Stream.concat(ClusterRepositories.all(saved).limit(1).map(Resource::id), found.keySet().stream())
+        boolean hasNewest = ClusterRepositories.current(saved).anyMatch(each -> found.containsKey(each.id()));
+        return Stream.concat(
+                        ClusterRepositories.preferred(saved).filter(_ -> !hasNewest).map(Resource::id).stream(),
+                        found.keySet().stream())
                 .distinct()
                 .toList();
     }
@@ -109,7 +149,48 @@ public final class DataRestorePlan {
                                 .formatted(saved.require(GuestKinds.REPOSITORY, id)
                                         .spec()
                                         .to()));
-        return Stream.concat(sources, workers.stream().map(this::describe)).toList();
+        return Stream.of(
+                        sources,
+                        workers.stream().map(this::describe),
+                        sharedPools().map(this::describeShared))
+                .flatMap(lines -> lines)
+                .toList();
+    }
+
+    private Stream<Resource<PoolSpec, NoStatus>> sharedPools() {
+        return saved.stream(GuestKinds.POOL)
+                .filter(pool -> hasData() && pool.spec().isShared());
+    }
+
+    private static Stream<PlacedVolume> volumesIn(Resources resources, String pool) {
+        return resources.stream(GuestKinds.VOLUME)
+                .filter(volume -> volume.spec().pool().equals(pool)
+                        && !volume.spec().inTrash()
+                        && !volume.spec().deleting())
+                .map(volume -> PlacedVolume.of(resources, volume))
+                .filter(volume -> volume.location().provisioned());
+    }
+
+    private String describeShared(Resource<PoolSpec, NoStatus> pool) {
+        return "The shared pool '%s' had %s. %s"
+                .formatted(
+                        pool.name(),
+                        PluralForms.count(volumesIn(saved, pool.id()).count(), "volume"),
+                        lostPools.contains(pool.id())
+                                ? "They come from the backup, into the default pool."
+                                : "It keeps them, and they wait until you mount %s. If it is lost too, add --lost-pool."
+                                        .formatted(pool.spec().source()));
+    }
+
+    /** A volume of a lost shared pool becomes one that the replaced machine had in its default pool. */
+    private void leavePool(PlacedVolume volume, TransactionBuilder builder) {
+        builder.update(volume.resource(), volume.spec().withPool(""))
+                .status(
+                        volume.resource().key(),
+                        VolumeStatus.pendingAt(
+                                volume.location()
+                                        .movedTo(replaced, volume.location().copy()),
+                                volume.space()));
     }
 
     private String describe(Resource<NodeSpec, NodeStatus> worker) {
@@ -165,6 +246,7 @@ public final class DataRestorePlan {
                                     bucket.apply(repository.key().specRow())
                                             .filter(_ -> place.startsWith(BackupSchedule.BUCKET))));
         });
+        lostPools.stream().flatMap(pool -> volumesIn(restored, pool)).forEach(volume -> leavePool(volume, builder));
         List<String> others =
                 workers.stream().filter(this::keepsItsPlace).map(Resource::id).toList();
         Instant notBefore = others.isEmpty() ? now : now.plus(GRACE);

@@ -1,6 +1,7 @@
 package dev.covey.master.guests.backups;
 
 import dev.covey.master.guests.archives.ArchiveTransfer;
+import dev.covey.master.guests.archives.InstanceManifest;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.json.Json;
@@ -8,7 +9,9 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.BackupOwners;
 import dev.covey.wire.v1.ArchiveRequest;
 import dev.covey.wire.v1.StoredBackup;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Saves a volume that is in the backup of no instance and no project. */
@@ -45,8 +48,10 @@ record DetachedVolumeBackup(PlacedVolume volume) implements BackupSubject {
     @Override
     public String save(BackupRun run) throws InterruptedException {
         PlacedVolume now = PlacedVolume.find(run.job().resources(), volume.id());
+        var disk = new InstanceManifest.Disk(
+                name(), "/", now.spec().bytes(), "", "", Optional.empty(), now.copiedGrowth());
         var read = ArchiveRequest.InstanceSource.newBuilder()
-                .setManifest(Json.text(Map.of("volume", name())))
+                .setManifest(Json.text(Map.of("disks", List.of(disk))))
                 .setSparse(true)
                 .addVolumes(now.id())
                 .addSizes(now.spec().bytes());
@@ -54,6 +59,7 @@ record DetachedVolumeBackup(PlacedVolume volume) implements BackupSubject {
                 .setId(run.backupId(now.id()))
                 .setInstance(owner())
                 .setName(name())
+                .setMachine(now.spec().untrusted().isPresent())
                 .setDiskBytes(now.spec().bytes())
                 .build();
         long added = run.save(

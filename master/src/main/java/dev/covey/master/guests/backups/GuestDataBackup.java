@@ -12,6 +12,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.cluster.BackupSchedule;
+import dev.covey.model.cluster.BackupSchedule.BackupPlace;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.OperationStatus;
 import dev.covey.model.guests.GuestKinds;
@@ -38,16 +39,17 @@ import java.util.function.Predicate;
 public record GuestDataBackup(BackupServices services, List<BackupSubject.Finder> others) implements DataBackup {
     private static final String NAME = "cluster";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
-    private static final RepositorySchedule RETENTION = RepositorySchedule.DEFAULT.withKeepHourly(24);
+    private static final RepositorySchedule RETENTION =
+            RepositorySchedule.DEFAULT.withKeepHourly(24).withVerifyEveryHours(BackupSchedule.MAX_HOURS);
 
     /** Opening the repository each time also creates it in the directory of a new active master. */
     @Override
-    public void prepare(JobContext job) throws InterruptedException {
+    public void prepare(JobContext job, BackupPlace place) throws InterruptedException {
         Resources resources = job.resources();
         if (!hasData(resources)) {
             return;
         }
-        BackupRepository wanted = wanted(job, resources);
+        BackupRepository wanted = wanted(job, resources, place);
         try {
             wanted.ask(job, RepositoryRequest.newBuilder().setOpen(true), services);
         } catch (ProblemException e) {
@@ -64,7 +66,7 @@ public record GuestDataBackup(BackupServices services, List<BackupSubject.Finder
                 .get(GuestKinds.REPOSITORY, wanted.key().id())
                 .filter(old -> old.spec().equals(wanted.spec()))
                 .isEmpty()) {
-            services.steps().run(job, "repository", store(wanted));
+            services.steps().run(job, "repository " + wanted.key().id(), store(wanted));
         }
     }
 
@@ -77,24 +79,23 @@ public record GuestDataBackup(BackupServices services, List<BackupSubject.Finder
     }
 
     /** Returns the repository as the schedule wants it now. */
-    private BackupRepository wanted(JobContext job, Resources resources) {
+    private BackupRepository wanted(JobContext job, Resources resources, BackupPlace place) {
         StoreSealer seals = services.seals();
         BackupSchedule schedule = ClusterRepositories.schedule(resources).orElseThrow();
         String clusterRow = resources.needOwnCluster().key().specRow();
         String passphrase = seals.open(clusterRow + BackupSchedule.PASSPHRASE, schedule.passphrase());
-        BackupRepository repository = ClusterRepositories.current(resources)
+        BackupRepository repository = ClusterRepositories.at(resources, place)
                 .filter(old ->
                         seals.open(old.key().specRow(), old.spec().passphrase()).equals(passphrase))
                 .map(BackupRepository::of)
                 .orElseGet(() -> {
-                    Key key = new Key(GuestKinds.REPOSITORY, derivedId(job, "repository"));
+                    Key key = new Key(GuestKinds.REPOSITORY, derivedId(job, "repository " + place.to()));
                     var spec = new RepositorySpec(
-                            ClusterRepositories.placeIn(schedule.to(), key.id()),
+                            ClusterRepositories.placeIn(place.to(), key.id()),
                             RepositorySpec.ACTIVE_MASTER,
                             seals.seal(key.specRow(), passphrase),
                             Optional.empty(),
-                            ClusterRepositories.all(resources)
-                                    .findFirst()
+                            ClusterRepositories.preferred(resources)
                                     .map(old -> old.spec().schedule())
                                     .orElse(RETENTION),
                             Map.of(),
@@ -105,7 +106,7 @@ public record GuestDataBackup(BackupServices services, List<BackupSubject.Finder
                     return new BackupRepository(key, resources.freeName(GuestKinds.REPOSITORY, NAME), spec);
                 });
         RepositorySpec spec = repository.spec();
-        Optional<BackupSchedule.BucketAccess> bucket = schedule.access()
+        Optional<BackupSchedule.BucketAccess> bucket = place.access()
                 .map(access -> new BackupSchedule.BucketAccess(
                         access.endpoint(),
                         access.region(),
@@ -138,8 +139,8 @@ public record GuestDataBackup(BackupServices services, List<BackupSubject.Finder
 
     /** Runs the same operation as any other repository's schedule, and waits for it. */
     @Override
-    public Optional<String> save(JobContext job) throws InterruptedException {
-        var repository = ClusterRepositories.current(job.resources()).filter(_ -> hasData(job.resources()));
+    public Optional<String> save(JobContext job, BackupPlace place) throws InterruptedException {
+        var repository = ClusterRepositories.at(job.resources(), place).filter(_ -> hasData(job.resources()));
         if (repository.isEmpty()) {
             return Optional.empty();
         }
@@ -147,11 +148,12 @@ public record GuestDataBackup(BackupServices services, List<BackupSubject.Finder
                 job,
                 resources -> !LostDataRestores.isUnderWay(resources)
                         && resources.stream(CoreKinds.NODE).noneMatch(ScheduledRepositoryJobs::isRestartingWorker));
-        String id = derivedId(job, "data");
+        String id = derivedId(job, "data " + place.to());
         String name = repository.get().name();
         if (!job.resources().exists(CoreKinds.OPERATION, id)) {
             var parameters = new RepositoryJob.Parameters(name, List.of(), Optional.empty(), true);
-            services.steps().run(job, "data", new StartOperation(id, RepositoryJob.Action.SAVE.type, name, parameters));
+            services.steps()
+                    .run(job, "data " + id, new StartOperation(id, RepositoryJob.Action.SAVE.type, name, parameters));
         }
         job.log("Operation '%s' saves the data."
                 .formatted(job.resources().require(CoreKinds.OPERATION, id).name()));

@@ -14,7 +14,6 @@ import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.EndpointHandler;
 import dev.covey.master.platform.api.ForwardingPolicy;
 import dev.covey.master.platform.api.ListHandler;
-import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpRoute;
@@ -43,6 +42,9 @@ import java.util.function.Predicate;
 /** The REST endpoints that save, list, verify, restore and delete backups of instances. */
 public record InstanceBackupEndpoints(
         CommandExecutor executor, NodeRequestBroker broker, StoreSealer seals, IdGenerator ids) {
+    /** In the path of one backup, this stands for the repository that has it. */
+    private static final String ANY_REPOSITORY = "-";
+
     private static final String TAG = RepositoryEndpoints.TAG;
     private static final String ALL = RepositoryEndpoints.ONE + "/backups";
     private static final String ONE = ALL + "/{backup}";
@@ -150,13 +152,14 @@ public record InstanceBackupEndpoints(
                                 TAG,
                                 "Returns one backup. An instance's name stands for its newest backup.",
                                 InstanceBackupView.class),
-                        call -> ApiResponse.json(InstanceBackupView.of(backup(call)))),
+                        call -> ApiResponse.json(
+                                InstanceBackupView.of(choose(call, false).backup()))),
                 ArchiveEndpoints.starts(ALL, TAG, "Backs up now.", SaveInstancesRequest.class, this::save),
                 bodiless(
                         RequestMethod.POST,
                         RepositoryEndpoints.ONE + ":verify",
                         "Reads and checks all data in a repository.",
-                        call -> start(call, RepositoryJob.Action.VERIFY, List.of(), Optional.empty())),
+                        call -> start(call, RepositoryJob.Action.VERIFY, List.of())),
                 bodiless(RequestMethod.DELETE, ONE, "Deletes a backup, by its id.", this::delete),
                 ArchiveEndpoints.starts(
                         ONE + ":restore",
@@ -202,14 +205,24 @@ public record InstanceBackupEndpoints(
                 ListHandler.select(call, all), resources.view().revision()));
     }
 
-    private StoredBackup backup(ApiCall call) {
+    /** A backup, and the name of its repository. */
+    private record Chosen(String repository, StoredBackup backup) {}
+
+    /** Finds the backup that a call names, which is an instance's unless {@code ofAnyKind} is true. */
+    private Chosen choose(ApiCall call, boolean ofAnyKind) {
         String wanted = call.variable("backup");
-        return repository(call).backups(executor.reader().local(), broker, seals).stream()
-                .filter(each -> each.getId().equals(wanted)
-                        || (BackupOwners.isOfInstance(each) && each.getName().equalsIgnoreCase(wanted)))
-                .findFirst()
-                .orElseThrow(() -> CommandPreconditions.conflict(
-                        "no_backup", "There is no backup of or with the id '%s'.".formatted(wanted)));
+        var found = RepositoryArchives.search(
+                executor.reader().local(),
+                Optional.of(call.variable("repository")).filter(name -> !name.equals(ANY_REPOSITORY)),
+                each -> BackupOwners.isOfInstance(each)
+                        ? each.getId().equals(wanted) || each.getName().equalsIgnoreCase(wanted)
+                        : ofAnyKind && each.getId().equals(wanted),
+                broker,
+                seals);
+        return new Chosen(
+                found.repository().name(),
+                found.newest("There is no backup%s with the name or the id '%s'."
+                        .formatted(ofAnyKind ? "" : " of an instance", wanted)));
     }
 
     private ApiResponse save(ApiCall call) {
@@ -219,19 +232,28 @@ public record InstanceBackupEndpoints(
         List<String> instances = names.stream()
                 .map(name -> InstanceManifest.find(resources, name).id())
                 .toList();
-        return start(call, RepositoryJob.Action.SAVE, instances, Optional.empty());
+        return start(call, RepositoryJob.Action.SAVE, instances);
     }
 
     private ApiResponse delete(ApiCall call) {
-        String id = backup(call).getId();
+        Chosen chosen = choose(call, true);
+        String id = chosen.backup().getId();
         FieldChecks.that(id.equals(call.variable("backup")), "backup", "the id of a backup", call.variable("backup"));
-        return start(call, RepositoryJob.Action.DELETE, List.of(), Optional.of(id));
+        return start(
+                call,
+                RepositoryJob.Action.DELETE,
+                new RepositoryJob.Parameters(chosen.repository(), List.of(), Optional.of(id), false));
     }
 
-    private ApiResponse start(
-            ApiCall call, RepositoryJob.Action action, List<String> instances, Optional<String> backup) {
-        String name = repository(call).name();
-        var parameters = new RepositoryJob.Parameters(name, instances, backup, false);
+    private ApiResponse start(ApiCall call, RepositoryJob.Action action, List<String> instances) {
+        return start(
+                call,
+                action,
+                new RepositoryJob.Parameters(repository(call).name(), instances, Optional.empty(), false));
+    }
+
+    private ApiResponse start(ApiCall call, RepositoryJob.Action action, RepositoryJob.Parameters parameters) {
+        String name = parameters.repository();
         // The repository must not be removed meanwhile.
         return executor.accept(
                 call,
@@ -244,9 +266,10 @@ public record InstanceBackupEndpoints(
 
     private ApiResponse restore(ApiCall call) {
         CopyInstanceRequest target = call.body(CopyInstanceRequest.class);
-        StoredBackup backup = backup(call);
-        var parameters = new RepositoryJob.RestoreParameters(
-                target, backup.getMachine(), repository(call).name(), backup.getId());
+        Chosen chosen = choose(call, false);
+        StoredBackup backup = chosen.backup();
+        var parameters =
+                new RepositoryJob.RestoreParameters(target, backup.getMachine(), chosen.repository(), backup.getId());
         return executor.accept(call, target.start(ids.id(), RepositoryJob.RESTORE, "restore", parameters));
     }
 
@@ -258,8 +281,9 @@ public record InstanceBackupEndpoints(
                 "an absolute path such as /etc/hosts",
                 body.path());
         Resources resources = executor.reader().local();
-        BackupRepository repository = repository(call);
-        String id = backup(call).getId();
+        Chosen chosen = choose(call, true);
+        BackupRepository repository = BackupRepository.find(resources, chosen.repository());
+        String id = chosen.backup().getId();
         var _ = executor.execute(
                 call, new RecordDownload(resources.needOwnCluster().key(), "a file of backup " + id));
         ArchiveTransfer.End source = repository.source(repository.worker(resources), id, seals);

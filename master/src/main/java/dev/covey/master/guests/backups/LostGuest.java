@@ -11,14 +11,12 @@ import dev.covey.master.guests.scheduler.Scheduler;
 import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.Resource;
-import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -91,14 +89,12 @@ record LostGuest(List<Resource<WorkerInstanceSpec, InstanceStatus>> members, Lis
 
     /** Returns the id of a worker with room for it, if possible that of its own. Throws if there is none. */
     String chooseWorker(Resources resources) {
+        if (members.isEmpty()) {
+            return BackupFill.roomiestWorker(resources);
+        }
         WorkerInventory workers = WorkerInventory.without(
                 resources, members.stream().map(Resource::id).collect(Collectors.toSet()));
-        if (members.isEmpty()) {
-            return resources.view().ids(CoreKinds.NODE).stream()
-                    .filter(workers::isOpen)
-                    .max(Comparator.comparingLong(workers::freeDiskBytes))
-                    .orElseThrow(() -> CommandPreconditions.conflict("no_worker", "No worker for instances is ready."));
-        }
+
         List<ResourceRequirements> needs = workers.needsToRestore(
                 members.stream().map(member -> pinned(member.spec(), "")).toList(),
                 volumes.stream().map(PlacedVolume::id).collect(Collectors.toSet()));

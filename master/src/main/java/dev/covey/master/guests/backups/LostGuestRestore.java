@@ -1,39 +1,24 @@
 package dev.covey.master.guests.backups;
 
-import dev.covey.master.guests.archives.ArchiveTransfer;
 import dev.covey.master.guests.images.ImageChecks;
 import dev.covey.master.guests.instances.status.OwnDiskData;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.LostServers;
 import dev.covey.master.guests.placement.NewestCopy;
 import dev.covey.master.guests.placement.PlacedVolume;
-import dev.covey.master.guests.scheduler.VolumeRoom;
-import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
-import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.kinds.KindCommand;
-import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.master.platform.command.CommandSequence;
 import dev.covey.master.platform.operations.JobContext;
-import dev.covey.model.DisplayNames;
 import dev.covey.model.Key;
-import dev.covey.model.Problem;
-import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
-import dev.covey.model.guests.storage.ImageSpec;
-import dev.covey.model.guests.storage.VolumeSpec;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.wire.v1.ArchiveRequest;
-import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.StoredBackup;
-import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -42,8 +27,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -54,6 +37,7 @@ import java.util.function.Predicate;
 final class LostGuestRestore {
     private final JobContext job;
     private final BackupServices services;
+    private final BackupFill fill;
     private final LostGuest guest;
     /** The newest backup of each volume, and of each single container, by its id. */
     private final Map<String, FoundBackup> sources = new LinkedHashMap<>();
@@ -70,6 +54,7 @@ final class LostGuestRestore {
     LostGuestRestore(JobContext job, BackupServices services, LostGuest guest, List<FoundBackup> backups) {
         this.job = job;
         this.services = services;
+        this.fill = new BackupFill(job, services);
         this.guest = guest;
         for (PlacedVolume volume : guest.volumes()) {
             if (!choose(volume.id(), backups, found -> found.volumes().contains(volume.id()))
@@ -96,22 +81,16 @@ final class LostGuestRestore {
     }
 
     void run() throws InterruptedException {
-        JobCommandRunner steps = services.steps();
-        String node = steps.once(job, "worker " + guest.id(), () -> guest.chooseWorker(job.resources()));
-        boolean restored = false;
-        try {
-            steps.run(job, "volumes " + guest.id(), step(context -> createVolumes(context, node)));
+        String node = services.steps().once(job, "worker " + guest.id(), () -> guest.chooseWorker(job.resources()));
+        Key key = new Key(guest.members().isEmpty() ? GuestKinds.VOLUME : GuestKinds.INSTANCE, guest.id());
+        fill.orDiscard(key, guest.singleContainers().stream().map(fill::imageOf).toList(), () -> {
+            fill.commit("volumes " + guest.id(), key, changes -> createVolumes(changes, node));
             for (FoundBackup found : new LinkedHashSet<>(sources.values())) {
-                String step = "fill %s %s".formatted(guest.id(), found.backup().getId());
-                var _ = steps.once(job, step, () -> fill(step, found, node));
+                read(found, node);
             }
-            steps.run(job, "continue " + guest.id(), step(context -> takeOver(context, node)));
-            restored = true;
-        } finally {
-            if (!restored && !job.isSuspended()) {
-                steps.run(job, "discard " + guest.id(), step(this::discard));
-            }
-        }
+            fill.commit("continue " + guest.id(), key, changes -> changes.add(takeOver(changes.context(), node)));
+        });
+
         job.log("%s is back on '%s'%s."
                 .formatted(
                         guest.title(),
@@ -125,40 +104,12 @@ final class LostGuestRestore {
                                 .orElse("")));
     }
 
-    private Command step(Function<CommandContext, TransactionBuilder> planner) {
-        Key key = new Key(guest.members().isEmpty() ? GuestKinds.VOLUME : GuestKinds.INSTANCE, guest.id());
-        return new KindCommand(
-                key.kind(), "restore", context -> CommandPlan.of(planner.apply(context), key, "from a backup"));
-    }
-
-    /** Returns the id of what takes the data of a volume or a container. */
-    private String successor(String id) {
-        return UUID.nameUUIDFromBytes(Json.utf8(
-                        "%s %d %s".formatted(job.operation(), job.spec().attempt(), id)))
-                .toString();
-    }
-
-    private String imageOf(Resource<WorkerInstanceSpec, InstanceStatus> container) {
-        return "%s-%.8s".formatted(DisplayNames.prefix(container.name(), 50), successor(container.id()));
-    }
-
-    private TransactionBuilder createVolumes(CommandContext context, String node) {
-        Resources resources = context.resources();
-        LostServers lost = LostServers.of(resources.view()).orElseThrow();
-        TransactionBuilder builder = context.newTransaction();
-        long reserved = 0;
+    private void createVolumes(CommandSequence changes, String node) {
+        LostServers lost = LostServers.of(changes.resources().view()).orElseThrow();
         for (PlacedVolume volume : guest.volumes()) {
-            VolumeSpec sized = volume.spec().withDiskOfAtLeast(savedBytes(volume));
-            String pool = lost.hasPool(volume, node) ? sized.pool() : "";
-            VolumeSpec spec = VolumeSpec.of(sized.bytes(), pool, new VolumeSpec.Origin(node, "", ""))
-                    .withGrowth(sized.growth());
-            reserved += pool.isEmpty() ? volume.reservedBytes(resources.view()) : 0;
-            VolumeRoom.require(resources, spec, node, reserved);
-            String id = successor(volume.id());
-            String name = "%s-restoring-%.8s".formatted(DisplayNames.prefix(volume.name(), 36), id);
-            builder.create(ResourceMeta.first(id, name, context.now()), spec.filledBy(job.operation()));
+            fill.createFor(
+                    changes, volume, fill.idOf(volume.id()), savedBytes(volume), node, lost.hasPool(volume, node));
         }
-        return builder;
     }
 
     /** The volume may have grown after the cluster's records were saved. */
@@ -168,39 +119,19 @@ final class LostGuestRestore {
                 .orElse(0L);
     }
 
-    private String fill(String step, FoundBackup found, String node) throws InterruptedException {
-        List<String> targets = found.volumes().stream()
-                .map(volume -> found.equals(sources.get(volume)) ? successor(volume) : "")
-                .toList();
-        var source = found.repository()
-                .source(
-                        found.repository().worker(job.resources()),
-                        found.backup().getId(),
-                        services.seals());
-        var sink = new ArchiveTransfer.End(
+    private void read(FoundBackup found, String node) throws InterruptedException {
+        String backup = found.backup().getId();
+        fill.read(
+                "fill %s %s".formatted(guest.id(), backup),
+                found.repository().source(found.repository().worker(job.resources()), backup, services.seals()),
                 node,
-                ArchiveRequest.newBuilder()
-                        .setFill(ArchiveRequest.VolumeSink.newBuilder().addAllVolumes(targets))
-                        .build());
-        var container = guest.singleContainers().stream()
-                .filter(member -> found.equals(sources.get(member.id())))
-                .findFirst();
-        try (var transfer = ArchiveTransfer.between(job, step, source, sink, services.broker(), services.threads())) {
-            var _ = transfer.next(); // the manifest
-            if (transfer.next().getArchive().getFilledDisks() != targets.size()) {
-                throw new IOException("it lacks a volume");
-            }
-            if (container.isPresent()) {
-                Content files = transfer.next().getContent();
-                var image = new ImageSpec(files.getDigest(), files.getLength(), ImageSpec.Layout.ARCHIVE, false);
-                services.images().store(job, transfer.sink(), imageOf(container.get()), image);
-            }
-            return "";
-        } catch (IOException e) {
-            throw new ProblemException(new Problem.Failed(
-                    "restore_failed",
-                    "Cannot read backup %s: %s.".formatted(found.backup().getId(), e.getMessage())));
-        }
+                found.volumes().stream()
+                        .map(volume -> found.equals(sources.get(volume)) ? fill.idOf(volume) : "")
+                        .toList(),
+                guest.singleContainers().stream()
+                        .filter(member -> found.equals(sources.get(member.id())))
+                        .map(fill::imageOf)
+                        .findFirst());
     }
 
     /** A worker that has returned meanwhile keeps its newer data. */
@@ -215,7 +146,7 @@ final class LostGuestRestore {
                         "not_lost", "It has changed, or a worker has returned that may have newer data."));
         for (PlacedVolume volume : now.volumes()) {
             new NewestCopy(resources, volume)
-                    .continueFrom(PlacedVolume.find(resources, successor(volume.id())), context, builder);
+                    .continueFrom(PlacedVolume.find(resources, fill.idOf(volume.id())), context, builder);
         }
         for (var member : now.members()) {
             InstanceMigration.requireNone(resources, member, builder);
@@ -238,24 +169,9 @@ final class LostGuestRestore {
     private WorkerInstanceSpec withFiles(
             Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> member, WorkerInstanceSpec spec) {
         return sources.containsKey(member.id())
-                ? spec.withImage(ImageChecks.requireComplete(resources, imageOf(member))
+                ? spec.withImage(ImageChecks.requireComplete(resources, fill.imageOf(member))
                                 .id())
-                        .with(spec.options().withRoot(successor(member.id())))
+                        .with(spec.options().withRoot(fill.idOf(member.id())))
                 : spec;
-    }
-
-    private TransactionBuilder discard(CommandContext context) {
-        TransactionBuilder builder = context.newTransaction();
-        Resources resources = context.resources();
-        guest.volumes()
-                .forEach(volume ->
-                        resources.get(GuestKinds.VOLUME, successor(volume.id())).ifPresent(builder::delete));
-        guest.singleContainers()
-                .forEach(member -> resources
-                        .named(GuestKinds.IMAGE, imageOf(member))
-                        .filter(image -> resources.stream(GuestKinds.INSTANCE)
-                                .noneMatch(user -> user.spec().image().equals(image.id())))
-                        .ifPresent(builder::delete));
-        return builder;
     }
 }

@@ -1,12 +1,16 @@
 package dev.covey.master.guests.backups;
 
 import dev.covey.master.guests.archives.ArchiveTransfer;
+import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.requests.JobRequest;
 import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Resource;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.storage.RepositorySpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.request.MessageBytes;
 import dev.covey.wire.v1.NodeReply;
@@ -16,8 +20,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -50,10 +57,7 @@ public final class RepositoryArchives {
      */
     public static RepositoryArchives find(
             Resources resources, Optional<String> name, NodeRequestBroker broker, StoreSealer seals) {
-        var added = resources.stream(GuestKinds.REPOSITORY)
-                .filter(each -> !each.spec().isOfCluster())
-                .toList();
-        var all = added.isEmpty() ? ClusterRepositories.all(resources).limit(1).toList() : added;
+        var all = defaults(resources);
 
         FieldChecks.require(
                 name.isPresent() || all.size() == 1,
@@ -68,19 +72,61 @@ public final class RepositoryArchives {
                 seals);
     }
 
-    public String name() {
-        return repository.name();
+    /** The backups that a search has found, newest first, and their repository. */
+    public record FoundBackups(RepositoryArchives repository, List<StoredBackup> backups) {
+        /** Returns the newest, or throws with this message. */
+        public StoredBackup newest(String otherwise) {
+            return backups.stream()
+                    .findFirst()
+                    .orElseThrow(() -> CommandPreconditions.conflict("no_backup", otherwise));
+        }
     }
 
-    /** Returns all backups, newest first. */
-    public List<StoredBackup> list(Resources resources) {
-        return repository.backups(resources, broker, seals);
+    /**
+     * Searches the named repository. Without a name, it searches the default one and then the others, newest first,
+     * until one has such backups.
+     */
+    public static FoundBackups search(
+            Resources resources,
+            Optional<String> name,
+            Predicate<StoredBackup> wanted,
+            NodeRequestBroker broker,
+            StoreSealer seals) {
+        RepositoryArchives first = find(resources, name, broker, seals);
+        List<RepositoryArchives> others = resources.stream(GuestKinds.REPOSITORY)
+                .filter(each -> name.isEmpty() && !each.name().equals(first.name()))
+                .sorted(Comparator.comparing(each -> each.meta().createdAt(), Comparator.reverseOrder()))
+                .map(each -> new RepositoryArchives(BackupRepository.of(each), broker, seals))
+                .toList();
+        return Stream.concat(Stream.of(first), others.stream())
+                .map(each -> new FoundBackups(
+                        each,
+                        each.repository.backups(resources, broker, seals).stream()
+                                .filter(wanted)
+                                .toList()))
+                .filter(found -> !found.backups().isEmpty())
+                .findFirst()
+                .orElse(new FoundBackups(first, List.of()));
+    }
+
+    /** Returns the repositories among which a command without a name for one would have to choose. */
+    static List<Resource<RepositorySpec, NoStatus>> defaults(Resources resources) {
+        var added = resources.stream(GuestKinds.REPOSITORY)
+                .filter(each -> !each.spec().isOfCluster())
+                .toList();
+        return added.isEmpty()
+                ? ClusterRepositories.preferred(resources).stream().toList()
+                : added;
+    }
+
+    public String name() {
+        return repository.name();
     }
 
     /** Reads an archive on this master. The step must be unique for each call. */
     public <T> T read(JobContext job, String step, String backup, ArchiveReader<T> reader)
             throws IOException, InterruptedException {
-        ArchiveTransfer.End source = source(job.resources(), backup);
+        ArchiveTransfer.End source = source(job.resources(), "", backup);
         try (JobRequest request = broker.start(
                         job, step, source.node(), NodeRequest.newBuilder().setArchive(source.request()));
                 InputStream in = new GZIPInputStream(new RequestOutput(request), CHUNK_BYTES)) {
@@ -88,9 +134,9 @@ public final class RepositoryArchives {
         }
     }
 
-    /** Returns the source with which a worker reads a backup. */
-    public ArchiveTransfer.End source(Resources resources, String backup) {
-        return repository.source(repository.worker(resources), backup, seals);
+    /** Returns the source that reads a backup for the worker with this id, if any. */
+    public ArchiveTransfer.End source(Resources resources, String node, String backup) {
+        return repository.sourceNear(resources, node, backup, seals);
     }
 
     /** The output of a worker's request. */

@@ -141,6 +141,7 @@ public record RepositoryEndpoints(
      *
      * @param nodeName The only worker that uses it; empty if every worker does. It is active-master for a repository
      *     that the cluster's backup schedule has made.
+     * @param secondary Whether commands use it only if they name it.
      * @param error Why the latest backup failed; empty if it did not.
      * @param verifyError Why the latest check failed; empty if it did not.
      */
@@ -150,6 +151,7 @@ public record RepositoryEndpoints(
             String nodeName,
             RepositorySchedule schedule,
             @OmittedIfEmpty Optional<Instant> nextAt,
+            boolean secondary,
             String error,
             String verifyError) {
 
@@ -170,6 +172,8 @@ public record RepositoryEndpoints(
                             .or(() -> repository
                                     .clusterSchedule(resources)
                                     .flatMap(_ -> BackupHistory.of(resources).next())),
+                    RepositoryArchives.defaults(resources).stream()
+                            .noneMatch(each -> each.id().equals(resource.id())),
                     repository.error(resources, RepositoryJob.Action.SAVE),
                     repository.error(resources, RepositoryJob.Action.VERIFY));
         }

@@ -11,7 +11,9 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.StoredAt;
 import dev.covey.model.guests.storage.RepositorySpec;
 import dev.covey.wire.v1.RepositoryRequest;
+import dev.covey.wire.v1.StoredBackup;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -69,6 +71,8 @@ public final class RepositoryJob implements OperationJob {
     public static List<OperationJob> all(BackupServices services, List<BackupSubject.Finder> others) {
         List<OperationJob> all = new ArrayList<>();
         Stream.of(Action.values()).forEach(action -> all.add(new RepositoryJob(action, services, others)));
+        all.addAll(List.of(
+                new InstanceInPlaceJob(services), new VolumeRestoreJob(services), new UndoRestoreJob(services)));
         all.add(new InstanceCopyJob(
                 RESTORE,
                 job -> {
@@ -115,21 +119,51 @@ public final class RepositoryJob implements OperationJob {
             case VERIFY -> {
                 queue.awaitTurn();
                 repository.ask(job, RepositoryRequest.newBuilder().setVerify(true), services);
-                yield "repository '%s'".formatted(repository.name());
+                long compared = new VolumeComparison(job, repository, services).run();
+                yield "repository '%s'%s"
+                        .formatted(
+                                repository.name(),
+                                compared == 0
+                                        ? ""
+                                        : ", and compared %s with the newest backups"
+                                                .formatted(PluralForms.count(compared, "volume")));
             }
             case DELETE -> {
                 queue.awaitTurn();
                 queue.awaitRestores();
-                String backup = asked.backup().orElseThrow();
-                repository.ask(job, RepositoryRequest.newBuilder().setDelete(backup), services);
-                Optional<String> instance =
-                        LastBackup.instanceOf(job.resources().view(), backup);
-                if (instance.isPresent()) {
-                    services.steps().run(job, "forget", new RecordLastBackup(instance.get(), Optional.empty()));
-                }
-                yield "backup " + backup;
+                yield delete(job, repository, asked.backup().orElseThrow());
             }
         };
+    }
+
+    /** Afterwards nothing shows the backup as its last one. */
+    private String delete(JobContext job, BackupRepository repository, String backup) throws InterruptedException {
+        String owner = services.steps()
+                .once(
+                        job,
+                        "owner",
+                        () -> repository.backups(job, services).stream()
+                                .filter(each -> each.getId().equals(backup))
+                                .map(StoredBackup::getInstance)
+                                .findFirst()
+                                .orElse(""));
+        repository.ask(job, RepositoryRequest.newBuilder().setDelete(backup), services);
+        Optional<String> instance = LastBackup.instanceOf(job.resources().view(), backup);
+        if (instance.isPresent()) {
+            services.steps().run(job, "forget", new RecordLastBackup(instance.get(), Optional.empty()));
+        }
+        Optional<BackupSubject> subject = others.stream()
+                .flatMap(finder -> finder.find(job.resources(), Optional.empty()).stream())
+                .filter(each -> each.owner().equals(owner))
+                .findFirst();
+        if (subject.isPresent()) {
+            Optional<Instant> newest = repository.backups(job, services).stream()
+                    .filter(each -> each.getInstance().equals(owner))
+                    .map(each -> Instant.ofEpochMilli(each.getSavedMillis()))
+                    .findFirst();
+            subject.get().afterDeletion(job, services, newest);
+        }
+        return "backup " + backup;
     }
 
     /** One backup that fails does not keep the others from being saved. */

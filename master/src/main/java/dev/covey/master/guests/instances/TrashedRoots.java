@@ -1,6 +1,7 @@
 package dev.covey.master.guests.instances;
 
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.trash.TrashBin;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Key;
@@ -54,10 +55,29 @@ public final class TrashedRoots {
             WorkerInstanceSpec next,
             String root) {
         TrashBin bin = TrashBin.of(context, builder, old, TrashSpec.TrashCause.NEW_IMAGE);
-        bin.copy(old.key().specRow());
-        bin.copy(new Key(GuestKinds.IMAGE, old.spec().image()).specRow());
-        hold(bin, context.resources(), old, "Keeping the files that a new image replaces in the trash");
+        keep(bin, context.resources(), old);
         bin.close();
         return next.with(next.options().withRoot(root));
+    }
+
+    /** Adds the present files of a container that gets others to an entry, with its image. */
+    public static void keep(TrashBin bin, Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> old) {
+        bin.copy(old.key().specRow());
+        bin.copy(new Key(GuestKinds.IMAGE, old.spec().image()).specRow());
+        hold(bin, resources, old, "Keeping the files that a new image replaces in the trash");
+    }
+
+    /** Refuses to give a container files from the trash that are on another worker. */
+    public static void requireNear(
+            Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> instance, TrashSpec.TrashedData root) {
+        if (!workerOf(resources, instance).equals(Optional.of(root.node()))) {
+            throw CommandPreconditions.conflict(
+                    "root_elsewhere",
+                    resources
+                            .get(CoreKinds.NODE, root.node())
+                            .map(node -> "These files are on worker '%s'. Migrate the container there first."
+                                    .formatted(node.name()))
+                            .orElse("These files were lost with their worker."));
+        }
     }
 }

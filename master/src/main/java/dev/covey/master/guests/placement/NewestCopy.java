@@ -122,17 +122,7 @@ public final class NewestCopy {
                         volume.spec()
                                 .withDiskOfAtLeast(filled.spec().bytes())
                                 .withPool(filled.spec().pool()))
-                .status(
-                        volume.resource().key(),
-                        new VolumeStatus(
-                                VolumeStatus.State.PENDING,
-                                "",
-                                0,
-                                next,
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.empty(),
-                                volume.space()));
+                .status(volume.resource().key(), VolumeStatus.pendingAt(next, volume.space()));
     }
 
     /** Decides which copy to use, or what to wait for. */

@@ -70,11 +70,11 @@ public final class TrashedVolumes {
         return "before-" + (cause == TrashSpec.TrashCause.CLUSTER_RESTORE ? "restore" : EnumNames.of(cause));
     }
 
-    private static VolumeSpec marked(VolumeSpec spec, TrashBin bin, String name) {
+    static VolumeSpec marked(VolumeSpec spec, TrashBin bin, String name) {
         return spec.withTrashed(Optional.of(new VolumeSpec.Trashed(bin.id(), name)));
     }
 
-    private static String hiddenName(String name, String id) {
+    static String hiddenName(String name, String id) {
         return "%s-in-trash-%s".formatted(DisplayNames.prefix(name, 40), id.substring(Math.max(0, id.length() - 8)));
     }
 

@@ -370,10 +370,7 @@ public final class VolumeStatusPlanner {
     }
 
     private static List<VolumeSpec.VolumeSnapshot> snapshots(PlacedVolume volume, int failovers) {
-        return volume.snapshots().stream()
-                .map(each -> new VolumeSpec.VolumeSnapshot(
-                        each.id(), each.name(), each.at(), each.bytes(), failovers, each.trash()))
-                .toList();
+        return volume.snapshots().stream().map(each -> each.after(failovers)).toList();
     }
 
     private void event(PlacedVolume volume, EventSpec.Severity severity, String reason, String text) {

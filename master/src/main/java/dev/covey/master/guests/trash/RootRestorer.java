@@ -7,10 +7,8 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.trash.TrashRestore;
 import dev.covey.master.platform.trash.TrashRestorer;
 import dev.covey.model.Key;
-import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.TrashSpec;
 import dev.covey.model.guests.GuestKinds;
-import java.util.Optional;
 
 /** Gives a container its image and files from before a new image or a migration. Its present files go to the trash. */
 public record RootRestorer() implements TrashRestorer {
@@ -30,15 +28,8 @@ public record RootRestorer() implements TrashRestorer {
                 .orElseThrow(() -> CommandPreconditions.conflict(
                         "no_instance",
                         "These are files of a container that was deleted. Restore the container first."));
-        if (!TrashedRoots.workerOf(restore.resources(), instance).equals(Optional.of(root.node()))) {
-            throw CommandPreconditions.conflict(
-                    "root_elsewhere",
-                    restore.resources()
-                            .get(CoreKinds.NODE, root.node())
-                            .map(node -> "These files are on worker '%s'. Migrate the container there first."
-                                    .formatted(node.name()))
-                            .orElse("These files were lost with their worker."));
-        }
+        TrashedRoots.requireNear(restore.resources(), instance, root);
+
         TrashedLaunch.putBack(restore);
         restore.write(builder -> {
             InstanceMigration.requireNone(restore.resources(), instance, builder);

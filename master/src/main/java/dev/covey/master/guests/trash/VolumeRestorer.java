@@ -16,7 +16,9 @@ import dev.covey.model.guests.GuestKinds;
 public record VolumeRestorer() implements TrashRestorer {
     @Override
     public boolean handles(TrashSpec entry) {
-        return entry.isOf(GuestKinds.VOLUME) && entry.cause() != TrashSpec.TrashCause.ROLLBACK;
+        return entry.isOf(GuestKinds.VOLUME)
+                && entry.cause() != TrashSpec.TrashCause.ROLLBACK
+                && entry.cause() != TrashSpec.TrashCause.BACKUP_RESTORE;
     }
 
     @Override

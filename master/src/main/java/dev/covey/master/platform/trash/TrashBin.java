@@ -103,7 +103,17 @@ public final class TrashBin {
 
     /** Records data that a worker keeps for the entry. */
     public void hold(TrashSpec.DataForm form, String id, String node) {
-        spec = spec.withData(with(spec.data(), new TrashSpec.TrashedData(form, id, node)));
+        hold(new TrashSpec.TrashedData(form, id, node));
+    }
+
+    /** The same. */
+    public void hold(TrashSpec.TrashedData data) {
+        spec = spec.withData(with(spec.data(), data));
+    }
+
+    /** Returns whether workers keep anything for the entry. */
+    public boolean holdsData() {
+        return !spec.data().isEmpty();
     }
 
     /** Changes the entry's other fields. */

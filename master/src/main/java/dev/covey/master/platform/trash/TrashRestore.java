@@ -72,6 +72,11 @@ public final class TrashRestore extends CommandSequence {
         return wanted;
     }
 
+    /** Returns whether the caller has chosen a name. */
+    public boolean hasName() {
+        return name.isPresent();
+    }
+
     /** Refuses another name for what returns to a resource that exists. */
     public void requireNoName() {
         FieldChecks.require(name.isEmpty(), "name", "cannot be set, because this data returns to where it was.");

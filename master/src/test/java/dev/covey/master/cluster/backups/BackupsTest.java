@@ -34,6 +34,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,22 +57,25 @@ class BackupsTest {
     Path disk;
 
     private Path place = Path.of("");
+    private Optional<Path> second = Optional.empty();
     private JobRegistry jobs = new JobRegistry(List.of());
     private EngineFixture bench = new EngineFixture();
     private final FakeData data = new FakeData();
 
     private static final class FakeData implements DataBackup {
+        final List<String> savedTo = new ArrayList<>();
         boolean lacksRestic;
 
         @Override
-        public void prepare(JobContext job) {
+        public void prepare(JobContext job, BackupSchedule.BackupPlace place) {
             if (lacksRestic) {
                 throw new ProblemException(new Problem.Failed("backup_failed", "It lacks restic."));
             }
         }
 
         @Override
-        public Optional<String> save(JobContext job) {
+        public Optional<String> save(JobContext job, BackupSchedule.BackupPlace place) {
+            savedTo.add(place.to());
             return Optional.of("2 projects");
         }
     }
@@ -125,7 +129,8 @@ class BackupsTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                second.map(to -> new BackupSchedule.BackupPlace(to.toString(), Optional.empty(), Optional.empty())));
         bench.seed.change(CoreKinds.OWN_CLUSTER, CLUSTER, spec -> spec.with(schedule));
         bench.settle();
     }
@@ -234,6 +239,7 @@ class BackupsTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of("02:30"),
+                Optional.empty(),
                 Optional.empty());
 
         assertThat(schedule.after(last, ZoneId.of("Europe/Berlin"))).isEqualTo(next);
@@ -282,6 +288,27 @@ class BackupsTest {
         perform();
         assertThat(record().failure()).isEmpty();
         assertThat(files()).hasSize(1);
+    }
+
+    @Test
+    void aSecondDestinationGetsEverythingAlsoWhileTheFirstFails() throws IOException {
+        Path other = disk.resolve("other");
+        second = Optional.of(other);
+        Files.writeString(place, "a file where the directory should be");
+        schedule(24, 7);
+        perform();
+        assertThat(record().failure().orElseThrow())
+                .contains("Cannot save the cluster to " + place, "The backup in %s is complete.".formatted(other));
+        assertThat(data.savedTo).containsExactly(other.toString());
+
+        Files.delete(place);
+        bench.clock.advance(Duration.ofHours(1));
+        bench.settle();
+        perform();
+        assertThat(record().failure()).isEmpty();
+        assertThat(files().getFirst())
+                .hasSameBinaryContentAs(other.resolve(files().getFirst().getFileName()));
+        assertThat(data.savedTo).endsWith(place.toString(), other.toString());
     }
 
     @Test

@@ -63,20 +63,37 @@ public record ProjectRequests(String operation, String project, BlobStore blobs,
     }
 
     /**
-     * Creates the project from the newest backup of another.
+     * Gives the project the newest backup of one, as a new project or in place.
      *
      * @param backups those of the only repository, newest first
      */
-    public Command restore(String original, List<StoredBackup> backups) {
+    public Command restore(String original, List<StoredBackup> backups, boolean inPlace, boolean stopped) {
         StoredBackup newest = backups.stream()
                 .filter(backup ->
                         BackupOwners.isOfProject(backup) && backup.getName().equals(original))
                 .findFirst()
                 .orElseThrow();
+        if (inPlace) {
+            return new KindCommand(
+                    CoreKinds.OPERATION,
+                    "start",
+                    "project.restore",
+                    context -> ProjectInPlaceJob.start(
+                            context,
+                            operation,
+                            new ProjectInPlaceJob.Parameters(
+                                    project, repository(context), newest.getId(), !original.equals(project), stopped)));
+        }
         return start(ProjectRestoreJob.TYPE, context -> {
             ProjectRestoreJob.requireFree(context.resources(), project);
-            return new ProjectRestoreJob.Parameters(project, repository(context), newest.getId());
+            return new ProjectRestoreJob.Parameters(project, repository(context), newest.getId(), Optional.of(stopped));
         });
+    }
+
+    /** Starts its stopped services and jobs. */
+    public Command startAll() {
+        return new StartProjectDeploy(
+                operation, context -> StartProjectDeploy.starting(project, context, seals), true, seals);
     }
 
     private static String repository(CommandContext context) {

@@ -20,7 +20,7 @@ enum ElasticOptionGroup {
             ElasticSettings.BastionSettings.class),
     BALANCER("Load balancer", "", ElasticSpec.ListenerSpec.class, ClientPolicy.class, BackendPolicy.class),
     HEALTH("Health checks", "health.*|(startup|unhealthy)TimeoutSeconds"),
-    SCALING("Scaling", "", ScalingPolicy.class),
+    SCALING("Scaling", "stopped", ScalingPolicy.class),
     UPDATES("Updates", "rollout", LifecyclePolicy.class),
     RUNS("Runs", "", JobPolicy.class),
     CLOUD("Cloud and VPN", "cloud", ElasticSettings.ElasticVpnSettings.class);

@@ -1,7 +1,9 @@
 package dev.covey.master.platform.trash;
 
 import dev.covey.master.elastic.clusters.TrashedServices;
+import dev.covey.master.elastic.projects.ProjectInPlaceJob;
 import dev.covey.master.elastic.projects.TrashedProjects;
+import dev.covey.master.guests.backups.UndoRestoreJob;
 import dev.covey.master.guests.trash.InstanceRestorer;
 import dev.covey.master.guests.trash.RootRestorer;
 import dev.covey.master.guests.trash.VolumeRestorer;
@@ -10,6 +12,7 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.kinds.KindCommand;
 import dev.covey.master.vpn.users.UserRestorer;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.guests.GuestKinds;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -27,7 +30,9 @@ public final class TrashRequests {
                 new VolumeRestorer(),
                 new RollbackTrash(),
                 new TrashedServices(),
-                new TrashedProjects());
+                new TrashedProjects(),
+                ProjectInPlaceJob.restorer(),
+                UndoRestoreJob.restorer(GuestKinds.VOLUME));
         return new KindCommand(
                 CoreKinds.TRASH, "restore", context -> trash.planRestore(context, new TrashSelector(entry), name));
     }

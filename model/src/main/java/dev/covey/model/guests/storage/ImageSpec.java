@@ -32,6 +32,9 @@ public record ImageSpec(
     /** Maximum image size: 64 GiB. */
     public static final long MAX_BYTES = 64L << 30;
 
+    /** The label of an image that holds the restored files of a container. */
+    public static final String RESTORED_LABEL = "covey-restored";
+
     /** The supported file formats. */
     public enum Layout {
         /** A tar of the kind that {@code docker save} and {@code podman save} write. */

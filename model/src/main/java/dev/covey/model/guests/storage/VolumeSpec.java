@@ -135,6 +135,11 @@ public record VolumeSpec(
         public VolumeSnapshot(String id, String name, Instant at, long bytes, int failovers) {
             this(id, name, at, bytes, failovers, Optional.empty());
         }
+
+        /** Returns it as a snapshot of a volume that has failed over so many times. */
+        public VolumeSnapshot after(int count) {
+            return new VolumeSnapshot(id, name, at, bytes, count, trash);
+        }
     }
 
     /**

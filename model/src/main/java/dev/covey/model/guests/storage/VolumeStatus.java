@@ -40,6 +40,12 @@ public record VolumeStatus(
         this(state, why, generation, location, replica, failover, writesEnded, Optional.empty());
     }
 
+    /** Returns the status of a volume whose worker has yet to report on the disk at a location. */
+    public static VolumeStatus pendingAt(Location location, Optional<VolumeSpace> space) {
+        return new VolumeStatus(
+                State.PENDING, "", 0, location, Optional.empty(), Optional.empty(), Optional.empty(), space);
+    }
+
     /** Returns a copy with the space. A lack of it shows in the state and the reason, unless there is another fault. */
     public VolumeStatus withSpace(Optional<VolumeSpace> next) {
         Optional<VolumeSpace> shown = next.filter(each -> state == State.READY && (each.isFull() || why.isEmpty()));

@@ -69,6 +69,13 @@ public final class BackupCommands {
                             description = "Destination: a directory on the active master, or" + " s3://BUCKET/PREFIX.")
                     @Nullable
                     String to,
+            @ApiField("second")
+                    @Option(
+                            names = "--also-to",
+                            paramLabel = "PLACE",
+                            description = "A second destination, which gets the same backups; --also-to= removes it.")
+                    @Nullable
+                    String second,
             @ApiField("everyHours")
                     @Option(
                             names = "--every",
@@ -98,11 +105,23 @@ public final class BackupCommands {
                 .savesData(selection.data)
                 .excluded(ApiRequests.withoutEmpty(selection.excluded))
                 .passphrase(passphrase.given().orElse(null));
-        if (bucket.asked() || (to != null && to.startsWith(BUCKET))) {
+        if (isBucket(to) || (bucket.asked() && second == null)) {
             body.setAll(bucket.body());
         }
+        if (second != null) {
+            var place = new Api.UpdateBackupScheduleRequest.Second().to(second);
+            if (isBucket(second)) {
+                place.setAll(bucket.body());
+            }
+            body.second(place);
+        }
         ApiReply changed = confirm.client(options).patch(ApiRequests.of(ALL), body);
-        options.output().done(changed, "Schedule saved. Run 'covey backup save' to back up now.");
+        options.output()
+                .done(changed, "Schedule saved. 'covey backup list' shows the backups, and when the next one is due.");
+    }
+
+    private static boolean isBucket(@Nullable String place) {
+        return place != null && place.startsWith(BUCKET);
     }
 
     public static int hours(String every) {
