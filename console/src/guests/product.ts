@@ -63,6 +63,7 @@ export const dialogs = {
   "migrate-instance": about("instances", () => import("./instances/MigrateInstance")),
   "unblock-instance": about("instances", () => import("./instances/UnblockInstance")),
   "new-volume": dialog(() => import("./volumes/NewVolume")),
+  "restore-volume": about("volumes", () => import("./backups/RestoreVolume")),
   "grow-volume": about("volumes", () => import("./volumes/GrowVolume")),
   "attach-volume": about("volumes", () => import("./volumes/AttachVolume")),
   "detach-volume": about("volumes", () => import("./volumes/DetachVolume")),

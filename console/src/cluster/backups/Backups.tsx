@@ -19,6 +19,7 @@ import { bytes } from "~/platform/util/bytes";
 import { exact, relative } from "~/platform/util/time";
 import { useNow } from "~/platform/util/useNow";
 import { BackupSchedule } from "./BackupSchedule";
+import { SecondDestination } from "./SecondDestination";
 import styles from "~/platform/ui/settings.module.css";
 
 const UNSET = "No destination is set. Choose one in the schedule.";
@@ -36,7 +37,7 @@ export function Backups() {
   });
   const save = useAction(start, () => showToast("Backup started"));
   const reason = useWriteReason();
-  const [editing, setEditing] = useState(false);
+  const [editing, setEditing] = useState<"schedule" | "second">();
   const shown = asked.data;
   const unset = shown?.to === undefined ? UNSET : undefined;
   const running = made.some((o) => o.status.state === "Running");
@@ -47,8 +48,11 @@ export function Backups() {
         text="Everything that is needed to rebuild it on empty servers."
         action={
           <div className={styles["buttons"]}>
-            <Button reason={reason} onClick={() => setEditing(true)}>
+            <Button reason={reason} onClick={() => setEditing("schedule")}>
               Schedule…
+            </Button>
+            <Button reason={reason ?? unset} onClick={() => setEditing("second")}>
+              Second destination…
             </Button>
             <Button
               icon={<Archive size={15} />}
@@ -73,11 +77,18 @@ export function Backups() {
         )}
         <FormProblem problem={save.problem} onAgain={() => void save.again()} />
       </div>
-      {editing && shown ? (
+      {editing === "second" && shown ? (
+        <SecondDestination
+          saved={shown.second}
+          onSaved={() => void asked.refetch()}
+          onClose={() => setEditing(undefined)}
+        />
+      ) : null}
+      {editing === "schedule" && shown ? (
         <BackupSchedule
           saved={shown}
           onSaved={() => void asked.refetch()}
-          onClose={() => setEditing(false)}
+          onClose={() => setEditing(undefined)}
         />
       ) : null}
     </Card>
@@ -89,7 +100,8 @@ function start(_: undefined, requestId: string) {
 }
 
 function Saved(props: { shown: Shown }) {
-  const { to, lastGoodAt, nextAt, items, error } = props.shown;
+  const { to, second, lastGoodAt, nextAt, error } = props.shown;
+  const items = props.shown.items.filter(({ place }) => place === to);
   const newest = items[0];
   return (
     <>
@@ -98,6 +110,11 @@ function Saved(props: { shown: Shown }) {
         <Fact name="Destination">
           <code>{to}</code>
         </Fact>
+        {second ? (
+          <Fact name="Second destination">
+            <code>{second.to}</code>
+          </Fact>
+        ) : null}
         <Fact name="Saves">{selection(props.shown)}</Fact>
         <Fact name="Last successful">
           <When at={lastGoodAt} otherwise="None yet" />

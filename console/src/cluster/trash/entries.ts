@@ -6,6 +6,7 @@ export const CAUSES: Record<Trash["cause"], string> = {
   deleted: "Deleted",
   replaced: "Replaced by another volume",
   rollback: "Replaced by a rollback",
+  backupRestore: "Replaced by a restore from a backup",
   newImage: "Replaced by a new image",
   migration: "Left by a migration",
   failover: "Left by a failover",

@@ -4,7 +4,7 @@ import type { Project } from "~/platform/api/types/cluster";
 import { FormDialog } from "~/platform/forms/FormDialog";
 import type { Closes } from "~/platform/kinds/kind";
 import { useOperation } from "~/platform/operations/useOperation";
-import { useRepositoryField } from "./useRepositoryField";
+import { useRepositoryField } from "~/guests/backups/useRepositoryField";
 
 /** Starts a backup of a whole project. */
 export default function BackUpProject({ item, onClose }: Closes & { item: Project }) {

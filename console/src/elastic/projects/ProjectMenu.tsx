@@ -1,4 +1,9 @@
-import { Archive, Rocket, Trash2 } from "lucide-react";
+import { Archive, Play, Rocket, Trash2 } from "lucide-react";
+import { useEffect } from "react";
+import { sender } from "~/platform/api/client";
+import { apiPath } from "~/platform/api/paths";
+import { useOperation } from "~/platform/operations/useOperation";
+import { warn } from "~/platform/ui/toasts";
 import type { Project } from "~/platform/api/types/cluster";
 import { ActionsMenu } from "~/platform/kinds/ItemActions";
 import { useDialog } from "~/platform/navigation/useDialog";
@@ -9,8 +14,19 @@ export function ProjectMenu({ project }: { project: Project }) {
   const { id, name } = project;
   const { show } = useDialog();
   const reason = useProjectReason(project);
+  const start = useOperation(sender("POST", apiPath("projects/{project}:start", name)));
+  useEffect(() => start.problem && warn("It did not start", start.problem.detail), [start.problem]);
   return (
     <ActionsMenu name={name}>
+      {project.services.some(({ state }) => state === "Stopped") ? (
+        <MenuItem
+          icon={<Play size={14} />}
+          reason={reason}
+          onSelect={() => void start.run(undefined)}
+        >
+          Start
+        </MenuItem>
+      ) : null}
       <MenuItem
         icon={<Rocket size={14} />}
         reason={reason}

@@ -177,10 +177,16 @@ test("a project is backed up, and restored under another name", async ({
   await page.getByRole("button", { name: "Restore b1" }).click();
   await expect(dialogOf(page)).toContainText("wiki, ");
   await page.getByLabel("New name").fill("copy");
+  await page.getByLabel("Leave its services and jobs stopped").click();
   await button(page, "Restore").click();
   await expect(dialogOf(page)).toContainText("There is no backup of a project");
   expect(network.requests.at(-1)?.path).toMatch(/projects\/copy:restore$/);
-  expect(network.bodies("POST").at(-1)).toEqual({ backup: "b1", repository: "nightly" });
+  expect(network.bodies("POST").at(-1)).toEqual({
+    backup: "b1",
+    repository: "nightly",
+    inPlace: false,
+    stopped: true,
+  });
 });
 
 testWith("viewer")("a viewer cannot deploy or restore", async ({ page, enter }) => {

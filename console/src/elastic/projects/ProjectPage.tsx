@@ -29,7 +29,13 @@ const TABS = [
   { value: "versions", label: "Versions", Content: ProjectVersions },
 ] as const;
 
-const TONES = { Active: "info", Updating: "info", Degraded: "warn", Failed: "bad" } as const;
+const TONES = {
+  Active: "info",
+  Updating: "info",
+  Stopped: "info",
+  Degraded: "warn",
+  Failed: "bad",
+} as const;
 
 /** One project. Once it is deleted, the page leads back to the list. */
 export default function ProjectPage() {

@@ -12,15 +12,16 @@ import { SelectField } from "~/platform/ui/SelectField";
 import { binary } from "~/platform/util/bytes";
 import { exact } from "~/platform/util/time";
 import { nameError } from "./project";
-import { useRepositoryField } from "./useRepositoryField";
+import { useRepositoryField } from "~/guests/backups/useRepositoryField";
 
 const NONE = "The repository has no backup of a project.";
 
-/** Creates a project from a backup. An `id` of the form `BACKUP/REPOSITORY` preselects one. */
+/** Restores a project from a backup. An `id` of the form `BACKUP/REPOSITORY` preselects one. */
 export default function RestoreProject({ id, onClose }: Closes & { id: string }) {
   const [, preselected, where] = /^([^/]+)\/(.+)$/.exec(id) ?? [];
   const { repository, reason, field } = useRepositoryField(where);
-  const form = useLocalForm({ name: "" });
+  const form = useLocalForm({ name: "", inPlace: false, stopped: false });
+  const { name, inPlace, stopped } = form.values;
   const listed = useQuery({
     queryKey: ["project-backups", repository],
     queryFn: ({ signal }) =>
@@ -33,16 +34,20 @@ export default function RestoreProject({ id, onClose }: Closes & { id: string })
   const [chosen, choose] = useState(preselected);
   const backup = backups.find((each) => each.id === chosen) ?? backups[0];
   const action = useOperation((_: object, requestId) =>
-    call(apiPath("projects/{project}:restore", form.values.name || (backup?.name ?? "")), {
+    call(apiPath("projects/{project}:restore", name || (backup?.name ?? "")), {
       method: "POST",
-      body: { backup: backup?.id, repository },
+      body: { backup: backup?.id, repository, inPlace, stopped },
       requestId,
     }),
   );
   return (
     <FormDialog
       title="Restore a project"
-      description="Creates a new project from a backup. Nothing is overwritten."
+      description={
+        inPlace
+          ? "The project stops, and gets the backup's data and version. Its present data goes to the trash."
+          : "Creates a new project from a backup. Nothing is overwritten."
+      }
       submit="Restore"
       scope="guests"
       reason={reason ?? (backup === undefined ? "There is no backup to restore." : undefined)}
@@ -65,13 +70,16 @@ export default function RestoreProject({ id, onClose }: Closes & { id: string })
           onChange={choose}
         />
       )}
+      <form.Check name="inPlace" label="Restore in place" />
       <form.Text
         name="name"
-        label="New name"
+        label={inPlace ? "Project" : "New name"}
+        hint={inPlace ? "Another project gets only the data." : undefined}
         optional
         placeholder={backup?.name ?? ""}
         validate={(text) => (text === "" ? undefined : nameError(text))}
       />
+      <form.Check name="stopped" label="Leave its services and jobs stopped" />
     </FormDialog>
   );
 }

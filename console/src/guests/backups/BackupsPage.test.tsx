@@ -24,7 +24,7 @@ test("instances are backed up, and a deleted one is restored", async ({
   await expect(page.getByRole("row", { name: /^database/ })).toHaveCount(2);
   await page
     .getByRole("row", { name: /^builder/ })
-    .getByRole("button", { name: /^Restore/ })
+    .getByRole("button", { name: /^Restore \w+$/ })
     .click();
   await page.getByRole("button", { name: "Restore", exact: true }).click();
   await page.getByRole("button", { name: "Done" }).click();
@@ -60,4 +60,53 @@ test("an instance is cloned from its menu", async ({ page, enter, network }) => 
   await page.getByRole("button", { name: "Clone", exact: true }).click();
   await page.getByRole("button", { name: "Done" }).click();
   expect(network.bodies("POST").at(-1)).toEqual({ name: "database-copy", running: false });
+});
+
+test("an instance and a volume are restored in place", async ({
+  page,
+  enter,
+  network,
+  cluster,
+}) => {
+  await cluster.api("POST", "backup-repositories", NIGHTLY);
+  const saved = { savedAt: "2026-01-02T03:04:05Z", diskBytes: 1 };
+  const items = [
+    { ...saved, id: "b1", type: "container", name: "builder" },
+    { ...saved, id: "b2", type: "volume", name: "pages" },
+  ];
+  network.answer = async (path, init) =>
+    path.includes("nightly/contents") ? Response.json({ items }) : network.api(path, init);
+  await enter(PAGE);
+  await page.getByRole("button", { name: "Restore b1 in place" }).click();
+  await page.getByRole("button", { name: "Restore", exact: true }).click();
+  await expect(page.getByText(/There is no backup of an instance/)).toBeVisible();
+  expect(network.bodies("POST").at(-1)).toEqual({ repository: "nightly", backup: "b1" });
+
+  await page.getByRole("button", { name: "Cancel" }).click();
+  await page.getByRole("button", { name: "Restore b2" }).click();
+  await page.getByLabel("Restore in place").click();
+  await page.getByRole("button", { name: "Restore", exact: true }).click();
+  await expect(page.getByRole("alert")).toBeVisible();
+  expect(network.requests.at(-1)?.path).toMatch(/volumes\/pages:restore$/);
+  expect(network.bodies("POST").at(-1)).toEqual({
+    repository: "nightly",
+    backup: "b2",
+    inPlace: true,
+  });
+});
+
+test("a second destination is set and removed", async ({ page, enter, cluster }) => {
+  await cluster.api("PATCH", "backups", {
+    to: "/mnt/a",
+    passphrase: "correct horse battery",
+    everyHours: 0,
+  });
+  await enter(PAGE);
+  const card = page.getByRole("region", { name: "Backups of the cluster" });
+  for (const to of ["/mnt/b", ""]) {
+    await card.getByRole("button", { name: "Second destination…" }).click();
+    await page.getByRole("textbox", { name: /^Destination/ }).fill(to);
+    await page.getByRole("button", { name: "Save" }).click();
+    await expect(card.getByText("/mnt/b")).toHaveCount(to === "" ? 0 : 1);
+  }
 });

@@ -1,4 +1,4 @@
-import { ArchiveRestore, Trash2 } from "lucide-react";
+import { ArchiveRestore, History, Trash2 } from "lucide-react";
 import { useEffect, useState } from "react";
 import { Link } from "react-router";
 import { sender } from "~/platform/api/client";
@@ -21,6 +21,8 @@ import { Head, TableFrame, tableStyles as t } from "~/platform/ui/Table";
 import { warn } from "~/platform/ui/toasts";
 import { binary } from "~/platform/util/bytes";
 import { exact } from "~/platform/util/time";
+import { RestoreInPlace } from "./RestoreInPlace";
+import RestoreVolume from "./RestoreVolume";
 import { ScheduleRepository } from "./ScheduleRepository";
 import { useBackupList } from "./useBackupList";
 
@@ -39,8 +41,6 @@ const TYPES = {
   vm: "Virtual machine",
   volume: "Volume",
 };
-const NO_RESTORE = "A detached volume comes back with its cluster, or with restic.";
-
 const ACTIVE_MASTER = "active-master";
 
 interface Props {
@@ -140,6 +140,7 @@ function Backups({ repository }: { repository: string }) {
   );
   const { show } = useDialog();
   const [restoring, restore] = useState<RepositoryItem>();
+  const [replacing, replace] = useState<RepositoryItem>();
   const [deleting, remove] = useState<RepositoryItem>();
   const reason = useWriteReason("guests");
   return (
@@ -159,10 +160,18 @@ function Backups({ repository }: { repository: string }) {
                     <code>{backup.id}</code>
                   </td>
                   <td className={t["actions"]}>
+                    {backup.type === "container" || backup.type === "vm" ? (
+                      <IconButton
+                        name={`Restore ${backup.id} in place`}
+                        icon={<History size={15} />}
+                        reason={reason}
+                        onClick={() => replace(backup)}
+                      />
+                    ) : null}
                     <IconButton
                       name={`Restore ${backup.id}`}
                       icon={<ArchiveRestore size={15} />}
-                      reason={backup.type === "volume" ? NO_RESTORE : reason}
+                      reason={reason}
                       onClick={() =>
                         backup.type === "project"
                           ? show("restore-project", `${backup.id}/${repository}`)
@@ -182,7 +191,20 @@ function Backups({ repository }: { repository: string }) {
           </TableFrame>
         )}
       </ListState>
-      {restoring ? (
+      {replacing ? (
+        <RestoreInPlace
+          repository={repository}
+          backup={replacing}
+          onClose={() => replace(undefined)}
+        />
+      ) : null}
+      {restoring?.type === "volume" ? (
+        <RestoreVolume
+          item={restoring}
+          from={{ repository, backup: restoring.id }}
+          onClose={() => restore(undefined)}
+        />
+      ) : restoring ? (
         <CopyDialog
           title={`Restore ${restoring.name}`}
           description={`Creates a new instance from the backup of ${exact(restoring.savedAt)}.`}

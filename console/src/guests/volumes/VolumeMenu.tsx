@@ -1,4 +1,5 @@
 import {
+  ArchiveRestore,
   Camera,
   Copy,
   EllipsisVertical,
@@ -38,6 +39,7 @@ const ENTRIES: readonly Entry[] = [
   { label: "Attach…", icon: Link2, dialog: "attach-volume", reason: attachedReason },
   { label: "Detach…", icon: Unlink, dialog: "detach-volume", reason: detachReason },
   { label: "Take a snapshot…", icon: Camera, dialog: "snapshot-volume", reason: unreadyReason },
+  { label: "Restore from a backup…", icon: ArchiveRestore, dialog: "restore-volume" },
   { label: "Replication…", icon: Copy, dialog: "replicate-volume", reason: replicationReason },
   { label: "Unblock…", icon: LockOpen, dialog: "unblock-volume", reason: unblockReason },
 ];

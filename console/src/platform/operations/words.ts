@@ -12,6 +12,7 @@ const PROJECT_VERBS: Readonly<Record<string, string>> = {
   "project-deploy": "Deploy",
   "project-backup": "Back up",
   "project-restore": "Restore",
+  "project-in-place-restore": "Restore",
   "project-delete": "Delete",
 };
 
@@ -39,6 +40,12 @@ export function operationTitle(
   const verb = PROJECT_VERBS[type];
   if (verb !== undefined) {
     return `${verb} project ${subject}`;
+  }
+  if (type === "instance-in-place-restore" || type === "volume-restore") {
+    return `Restore ${subject}`;
+  }
+  if (type === "restore-undo") {
+    return `Undo the restore of ${subject}`;
   }
   if (type === MIGRATION) {
     return `Migrate ${subject}`;

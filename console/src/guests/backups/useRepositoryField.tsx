@@ -17,7 +17,7 @@ export function useRepositoryField(initial?: string): {
 } {
   const { items, error } = useList(apiPath("backup-repositories"));
   const [chosen, choose] = useState(initial);
-  const repository = chosen ?? items?.[0]?.name ?? "";
+  const repository = chosen ?? items?.find((each) => !each.secondary)?.name ?? "";
   if (items === undefined) {
     const reason = error ? asProblem(error).detail : "Loading the repositories…";
     return {
