@@ -24,6 +24,7 @@ dev_bench() {
     # Without a name, all benchmarks run.
     if [[ " $* " =~ \ (migration|volumes[/a-z]*|protection|containers)\  || ${1:--} == -* ]]; then
         install_test_packages && classes=Migration export_guest_images
+        COVEY_S3_SERVER=$(find_s3_server) && export COVEY_S3_SERVER
     fi
     if [[ " $* " == *" scale"* || ${1:--} == -* ]]; then
         install_test_packages && COVEY_SING_BOX=$(find_sing_box) && export COVEY_SING_BOX

@@ -43,8 +43,8 @@ public final class GuestLab {
      *
      * @param worker whether the master is a worker as well
      */
-    public GuestLab(TestMachines machines, boolean worker) {
-        this(machines, worker, false);
+    public GuestLab(TestMachines machines, boolean worker, HostCondition... conditions) {
+        this(machines, worker, false, conditions);
     }
 
     /** Starts a cluster of one whose nodes are systemd services, as they are in production. */

@@ -22,13 +22,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** All servers of a cluster are lost, and one command brings it back from a copy of its backups, without a registry. */
+/**
+ * All servers of a cluster are lost, and one command brings it back from the bucket that is its second destination,
+ * without a registry.
+ */
 @Tag("acceptance")
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class TotalLossTest {
     private static final Duration BOUND = Duration.ofMinutes(5);
-    private static final String RESTORE = "backup restore /root/usb --passphrase-file /root/pass";
+    private static final String BUCKET =
+            "s3://lab/covey --endpoint http://10.77.0.2:9000 --access-key id --secret-key-file /root/pass --passphrase-file /root/pass";
+    private static final String RESTORE = "backup restore --lost-pool nas " + BUCKET;
     private static final String VM_CONTENT = "cat /data/note; md5sum </data/random";
     private static final String FILES = """
             echo 'correct horse battery' >/root/pass; mkdir -p /root/shop; cd /root/shop; cat >compose.yaml <<'END'
@@ -47,6 +52,16 @@ final class TotalLossTest {
             END
             """;
 
+    /** Hides programs, and stands in for apt, which brings back those whose packages it is asked for. */
+    private static final String UNINSTALL = """
+            mkdir -p /root/packages /usr/local/bin; mv /usr/bin/restic /usr/bin/genisoimage /root/packages
+            cat >/usr/local/bin/apt-get <<'END'
+            #!/bin/sh
+            for word; do [ ! -f "/root/packages/$word" ] || mv "/root/packages/$word" /usr/bin; done
+            END
+            chmod +x /usr/local/bin/apt-get
+            """;
+
     @RegisterExtension
     static final ClassCluster<GuestLab> CLUSTER =
             new ClassCluster<GuestLab>(machines -> new GuestLab(machines, true)).skipAfterFailure();
@@ -60,12 +75,19 @@ final class TotalLossTest {
     @Test
     @Order(1)
     void oneScheduleSavesEverything() {
+        lab.host("cloud")
+                .start(
+                        "s3",
+                        TestMachines.program("gofakes3", "COVEY_S3_SERVER")
+                                + " -host=:9000 -backend=memory -initialbucket=lab");
         createProject();
+        lab.master.run("mkdir /root/nas");
+        lab.covey("pool create nas --driver shared --source /root/nas");
         lab.covey("route create berlin");
         lab.covey("user create anna --route berlin");
         link = lab.machines.value(lab.master, "user link anna");
         lab.covey("volume create data --size 300M");
-        lab.covey("volume create spare --size 300M");
+        lab.covey("volume create spare --size 300M --pool nas");
         lab.covey("instance create box --image web --memory 64M --shutdown-timeout 1s --volume data:/data -- sleep 1d");
         lab.covey(
                 "instance create once --image web --memory 64M --shutdown-timeout 1s --volume spare:/spare -- sleep 1d");
@@ -80,7 +102,8 @@ final class TotalLossTest {
         lab.exec("vm", "echo kept >/data/note");
         assertThat(lab.covey("status")).contains("no recent backup outside its own server");
 
-        lab.covey("backup schedule --to /root/backups --passphrase-file /root/pass");
+        lab.master.run(UNINSTALL + "mv /root/packages/genisoimage /usr/bin");
+        lab.covey("backup schedule --to /root/backups --exclude tiny --also-to " + BUCKET);
         VpnTestCluster.until(
                 "the first backup has ended",
                 BOUND,
@@ -99,22 +122,61 @@ final class TotalLossTest {
         assertThat(workers.getFirst().run("ls /var/lib/covey/guests/archives"))
                 .as("it never ran restic")
                 .doesNotContain("cache");
+        lab.covey("backup schedule --at 03:30");
+        assertThat(lab.api("backups").path("everyHours").asInt()).isEqualTo(24);
+        lab.covey("backup schedule --at= --every 1h");
     }
 
     @Test
     @Order(2)
+    void aProjectIsRestoredInPlaceAndAsAStoppedCopy() {
+        sql("DROP TABLE t; CREATE TABLE t AS SELECT 1");
+        succeeds("sed -i 's/www/bin/' compose.yaml; covey project deploy");
+
+        assertThat(succeeds("covey project restore shop --in-place")).contains("covey trash restore project/shop");
+        assertThat(sql("SELECT count(*) FROM t")).isEqualTo("1001");
+        assertThat(lab.awaitExec(member("web"), "cat /proc/1/cmdline")).contains("/www");
+
+        succeeds("covey trash restore project/shop");
+        assertThat(sql("SELECT count(*) FROM t")).isEqualTo("1");
+        assertThat(lab.awaitExec(member("web"), "cat /proc/1/cmdline")).contains("/bin");
+
+        succeeds("covey volume restore shop-db-db --in-place");
+        assertThat(sql("SELECT count(*) FROM t")).isEqualTo("1001");
+
+        succeeds("covey project restore stage --from shop --stopped");
+        assertThat(lab.covey("instance list")).doesNotContain("stage");
+        assertThat(lab.api("projects/stage").path("state").asString()).isEqualTo("Stopped");
+        String backup = succeeds("covey project start stage && covey project backup stage --repository cluster-2")
+                .replaceAll("(?s).*backup ([0-9a-f]{12})\\b.*", "$1");
+        assertThat(succeeds("covey project backups stage"))
+                .as("the other repository is searched")
+                .contains(backup);
+        assertThat(succeeds("covey project show stage")).doesNotContain("Last backup: never");
+        assertThat(succeeds("covey backup instance delete %s --yes && covey project show stage".formatted(backup)))
+                .contains("Last backup: never");
+        succeeds("covey project delete stage --volumes && covey trash empty --forever");
+        assertThat(succeeds("covey backup save")).contains("3 instances, 1 project and 1 volume");
+        assertThat(succeeds("covey backup instance verify"))
+                .contains("'cluster', and compared 3 volumes", "'cluster-2', and compared 3 volumes");
+    }
+
+    @Test
+    @Order(3)
     void oneCommandRestoresWhatFitsOnAnEmptyMachine() {
         workers.getFirst().powerOff();
         lab.master.powerOff();
         lab.boot(lab.master);
         lab.master.run(
-                BOUND,
-                "podman rm -af; podman rmi -af; rm -rf /var/lib/covey /root/registry; mv /root/backups /root/usb");
+                BOUND, "podman rm -af; podman rmi -af; rm -rf /var/lib/covey /root/registry /root/backups /root/nas");
+        lab.master.run(UNINSTALL);
         assertThat(succeeds("covey " + RESTORE + " --plan"))
-                .contains("come from /root/usb/data-", "'two' had 2 instances and 1 volume. It does not answer");
+                .contains("lacks genisoimage, restic")
+                .contains("come from s3://lab/covey/data-", "'two' had 2 instances and 1 volume. It does not answer");
 
         TestMachines.ready(lab.master, lab.machines.startOptimized(lab.master, "restored", RESTORE));
 
+        assertThat(lab.master.run("ls /root/packages")).isEmpty();
         assertThat(lab.machines.value(lab.master, "user link anna")).isEqualTo(link);
         VpnTestCluster.until(
                 "only the machine is missing",
@@ -130,10 +192,11 @@ final class TotalLossTest {
                 () -> lab.api("volumes/spare").at("/status/state").asString().equals("Ready"));
         lab.covey("instance create again --image web --memory 64M --volume spare:/spare -- sleep 1d");
         assertThat(lab.awaitExec("again", "cat /spare/note")).isEqualTo("detached");
+        assertThat(lab.api("operations").toString()).contains("There is no backup of image 'tiny'");
     }
 
     @Test
-    @Order(3)
+    @Order(4)
     void theRestGoesOnWhenAServerJoins() {
         workers.addAll(lab.workers("three"));
         lab.covey("node update three --zone far");
@@ -143,11 +206,12 @@ final class TotalLossTest {
         lab.awaitBoot("vm");
         assertThat(lab.exec("vm", VM_CONTENT)).isEqualTo(machineContent);
         assertThat(TestMachines.trash(lab.master)).anyMatch(name -> name.startsWith("vm-root-before-restore-"));
-        assertThat(succeeds("covey backup save")).contains("4 instances and 1 project");
+        lab.covey("volume restore spare --as earlier");
+        assertThat(succeeds("covey backup save")).contains("4 instances, 1 project and 1 volume");
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void aLostWorkerThatReturnsStopsItsGuestsAndKeepsTheirData() {
         LabHost two = workers.getFirst();
         lab.powerOn(two);

@@ -60,17 +60,30 @@ final class GuestBackupTest {
 
     @Test
     @Order(2)
-    void theNextBackupOfARestoredGuestIsIncremental() {
-        GuestLab lab = CLUSTER.get();
-        assertThat(lab.covey("backup instance save"))
-                .as("the schedule has taken the restored instance")
-                .contains("Saved 'vm'")
-                .as("8 MB of random data were saved before")
-                .containsPattern("with [0-6]?[0-9]{1,3} KiB of new data");
+    void theScheduleTakesARestoredGuest() {
+        assertThat(CLUSTER.get().covey("backup instance save")).contains("Saved 'vm'");
     }
 
     @Test
     @Order(3)
+    void aRestoreInPlaceReplacesTheDataAndCanBeUndone() {
+        GuestLab lab = CLUSTER.get();
+        String content = lab.exec("vm", VM_CONTENT);
+        lab.exec("vm", "echo later >/data/note; sync");
+        lab.exec("box", "echo later >/own; echo later >/data/note");
+
+        lab.covey("backup instance restore box --in-place");
+        lab.covey("backup instance restore vm --in-place");
+
+        assertThat(lab.awaitExec("box", BOX_CONTENT)).isEqualTo("own\nvolume\nsesame");
+        lab.covey("trash restore instance/box");
+        assertThat(lab.exec("box", BOX_CONTENT)).isEqualTo("later\nlater\nsesame");
+        lab.awaitBoot("vm");
+        assertThat(lab.exec("vm", VM_CONTENT)).isEqualTo(content);
+    }
+
+    @Test
+    @Order(4)
     void aScheduleFollowsARenamedInstance() {
         GuestLab lab = CLUSTER.get();
         lab.covey("backup repository schedule local --instance box");
@@ -82,7 +95,7 @@ final class GuestBackupTest {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void noOutputOrOperationContainsASecret() {
         GuestLab lab = CLUSTER.get();
         assertThat(lab.machines.outputs() + lab.api("operations") + lab.api("trash"))

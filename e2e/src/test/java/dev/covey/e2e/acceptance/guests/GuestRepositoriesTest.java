@@ -96,6 +96,7 @@ final class GuestRepositoriesTest {
                 + " conv=notrunc; done");
         assertThat(lab.refused("backup instance verify")).contains("did not pass the check");
         assertThat(lab.covey("backup repository list")).contains("did not pass the check");
+        VpnTestCluster.until("the status warns", () -> lab.covey("status").contains("failed its last check"));
         assertThat(lab.refused("backup instance save vm")).contains("may reuse damaged data");
         lab.refused("backup instance restore vm bad");
         assertThat(lab.covey("volume list")).doesNotContain("bad");
