@@ -240,7 +240,6 @@ final class ProjectRollout {
                 .findAny()
                 .isPresent();
         if (state.healthy() < Math.min(state.size(), spec.scale().minSize()) || predecessor) {
-
             if (hasWaited(service, spec.lifecycle().timeout(true).plus(service.settling()))) {
                 throw failure(name, state.status().why());
             }

@@ -15,6 +15,7 @@ import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.trash.TrashBin;
 import dev.covey.master.platform.trash.TrashRows;
 import dev.covey.model.Key;
+import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -47,7 +48,7 @@ import java.util.stream.Stream;
 public record DataReplacement(BackupFill fill, Key subject, Predicate<WorkerInstanceSpec> leaves) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
     private static final Duration STOP_TIMEOUT = Duration.ofHours(1);
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
     /** Adds to the transaction of an exchange. */
     @FunctionalInterface
@@ -212,7 +213,6 @@ public record DataReplacement(BackupFill fill, Key subject, Predicate<WorkerInst
         awaitStart(running);
     }
 
-    /** The data is replaced in any case, so an instance that does not start is only mentioned. */
     private void awaitStart(List<String> instances) throws InterruptedException {
         JobContext job = fill.job();
         for (long left = START_TIMEOUT.dividedBy(POLL_INTERVAL); ; left--) {
@@ -221,10 +221,16 @@ public record DataReplacement(BackupFill fill, Key subject, Predicate<WorkerInst
                     .filter(instance -> instance.spec().running() && !reports(instance, InstanceStatus.State.RUNNING))
                     .map(Resource::name)
                     .findFirst();
-            if (waiting.isEmpty() || left == 0) {
-                waiting.ifPresent(name -> job.log("Instance '%s' does not run yet.".formatted(name)));
+            if (waiting.isEmpty()) {
                 return;
             }
+            if (left == 0) {
+                throw new ProblemException(new Problem.Failed(
+                        "restore_failed",
+                        "The data is replaced, but instance '%s' does not run. The earlier data is in the trash."
+                                .formatted(waiting.get())));
+            }
+
             fill.services().pause().accept(POLL_INTERVAL);
             job.step();
         }

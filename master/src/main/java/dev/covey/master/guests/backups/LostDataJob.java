@@ -94,9 +94,11 @@ public record LostDataJob(BackupServices services) implements OperationJob {
         long lacking = job.resources().stream(GuestKinds.IMAGE)
                 .filter(image -> lacksContent(image.spec()))
                 .count();
-        return "Restored %s.%s"
+        return "%s%s"
                 .formatted(
-                        PluralForms.count(guests.size(), "guest"),
+                        guests.isEmpty()
+                                ? "No guest is known to be lost so far."
+                                : "Restored %s.".formatted(PluralForms.count(guests.size(), "guest")),
                         lacking == 0
                                 ? ""
                                 : " The backups lack %s, which you must import or pull again."
