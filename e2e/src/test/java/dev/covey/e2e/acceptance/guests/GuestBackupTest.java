@@ -30,7 +30,9 @@ final class GuestBackupTest {
 
         assertThat(lab.refused("backup instance save")).contains("no repository");
         lab.covey("backup repository add local --to /root/backups --passphrase-file" + " /root/pass");
-        lab.exec("box", "echo old >/own; echo old >/data/note");
+        lab.exec("box", "echo old >/own; echo old >/data/note; head -c 48000000 /dev/urandom >/data/random");
+        // Unwritten data would be saved as changes, whose layout shares no chunks with a later full backup.
+        lab.exec("box", "busybox sync /data/random");
         lab.exec("vm", "sync");
         lab.covey("backup instance save");
         lab.exec("box", "echo own >/own; echo volume >/data/note");
@@ -60,8 +62,15 @@ final class GuestBackupTest {
 
     @Test
     @Order(2)
-    void theScheduleTakesARestoredGuest() {
-        assertThat(CLUSTER.get().covey("backup instance save")).contains("Saved 'vm'");
+    void theNextBackupOfARestoredGuestIsIncremental() {
+        GuestLab lab = CLUSTER.get();
+        assertThat(lab.covey("backup instance save"))
+                .as("the schedule has taken the restored instance")
+                .contains("Saved 'vm'");
+        // restic's chunks are up to 8 MiB long, so it takes several of them to be sure that some are reused.
+        assertThat(lab.covey("backup instance save box"))
+                .as("48 MB of random data were saved before")
+                .containsPattern("with 1?[0-9]{1,4} KiB of new data");
     }
 
     @Test
