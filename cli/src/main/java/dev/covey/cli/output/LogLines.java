@@ -3,14 +3,18 @@ package dev.covey.cli.output;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
-/** Splits an instance's output into lines, so that those of several instances do not mix. Not thread-safe. */
+/** Splits an instance's output into lines. Not thread-safe. */
 public final class LogLines extends OutputStream {
 
     /** A longer line is passed on in pieces. */
     private static final int MAX_LINE_BYTES = 64 << 10;
+
+    /** The sequences of ECMA-48, any other control character but a tab, and what changes the direction of text. */
+    private static final Pattern CONTROLS = Pattern.compile(
+            "\\e\\[[0-?]*+[ -/]*+[@-~]|\\e][^\\a\\e]*+(?:\\a|\\e\\\\)|\\e[ -/]*+[0-~]|[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069&&[^\\t]]");
 
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private final Consumer<String> lines;
@@ -20,25 +24,11 @@ public final class LogLines extends OutputStream {
         this.lines = lines;
     }
 
-    /**
-     * Returns the lines of {@code latest} that follow what was {@code printed}. Logs have no positions, so the longest
-     * overlap decides.
-     */
-    public static <T> List<T> after(List<T> printed, List<T> latest) {
-        int best = 0;
-        int from = 0;
-        for (int end = 1; end <= latest.size(); end++) {
-            int length = 0;
-            while (length < Math.min(end, printed.size())
-                    && latest.get(end - 1 - length).equals(printed.get(printed.size() - 1 - length))) {
-                length++;
-            }
-            if (length > best) {
-                best = length;
-                from = end;
-            }
-        }
-        return latest.subList(from, latest.size());
+    /** Returns a line without escape sequences and control characters, with which it could take over a terminal. */
+    public static String printable(String line) {
+        return line.chars().allMatch(c -> c >= ' ' && c < 0x7f)
+                ? line
+                : CONTROLS.matcher(line).replaceAll("");
     }
 
     @Override

@@ -27,7 +27,8 @@ public final class BenchMain {
             "migration",
             "volumes",
             "protection",
-            "containers");
+            "containers",
+            "logs");
 
     /** Parts of benchmarks that can also run alone. */
     private static final List<String> PARTS =
@@ -72,6 +73,7 @@ public final class BenchMain {
             case "balancer" -> "HAProxy";
             case "vpn" -> "Xray";
             case "containers" -> "Podman";
+            case "logs" -> "grep";
             default -> "etcd";
         };
     }
@@ -117,6 +119,7 @@ public final class BenchMain {
             case "volumes/backups" -> new BackupBench(report).run();
             case "protection" -> new ProtectionBench(report).run();
             case "containers" -> new ContainersBench(report).run();
+            case "logs" -> new LogsBench(report).run();
             case "start" -> new StartBench(report).run();
             case "scale" -> {
                 WorkersBench.run(report);

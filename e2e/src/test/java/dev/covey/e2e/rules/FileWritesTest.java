@@ -42,7 +42,8 @@ final class FileWritesTest {
                     PodmanService UnconfinedCommand ContainerTrial
                     QemuMachine DnsmasqProcess HostsFiles ManagedDaemon ProcessWatchdog
                     WatchdogFeed DirectoryLock PackageBuilder HealthServer EmbeddedHttpServer
-                    SocketDirectory EtcdProcess PeerLink LogArchive VersionSwitch
+                    SocketDirectory EtcdProcess PeerLink LogArchive KeptLog LogSegment
+                    VersionSwitch
                     """,
             "deletes copies that nothing uses",
             "QemuEngine",

@@ -36,7 +36,7 @@ final class TypedJsonTest {
             "the further members of a refusal",
             "ProblemDetails",
             "the events of an instance's output",
-            "InstanceOutputPrinter",
+            "InstanceOutputPrinter LogPrinter",
             "the parameters of an operation, which are a map",
             "OperationCommands OperationFollower",
             "the output of qemu-img",
@@ -47,7 +47,7 @@ final class TypedJsonTest {
     /** The classes that write JSON which is no request, by what they write. */
     private static final Map<String, String> WRITERS = Map.of(
             "a document of their own for -o json", """
-            ApplyReport ClusterLogs ConfigCommands ConfigMountCommand DemoCommand DemoTour DivergedCommand DoctorCommand
+            ApplyReport ConfigCommands ConfigMountCommand DemoCommand DemoTour DivergedCommand DoctorCommand
             FileDownload ImportCommands JoinCommand LinkCommands LocalFirewallCommands LocalUpgradeCommand LoginCommands
             ManifestApplier ManifestReference NodeRunner OfflineReaddressCommand OutputPrinter OverviewCommands PlanText
             RecoverCommand SupportBundle SupportBundleCommand UserCommands WelcomeBanner LocalWorkloadCommands

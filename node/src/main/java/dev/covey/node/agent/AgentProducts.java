@@ -38,6 +38,7 @@ final class AgentProducts implements AutoCloseable {
                 List.of("instance/", "migration/", "volume/", "replica/", "segment/"),
                 Set.of(
                         TaskCase.READ_LOG,
+                        TaskCase.SEARCH_LOGS,
                         TaskCase.RUN_COMMAND,
                         TaskCase.RESTART,
                         TaskCase.SNAPSHOT,

@@ -26,6 +26,7 @@ import dev.covey.agent.guests.instances.RestartRequests;
 import dev.covey.agent.guests.instances.RunRecords;
 import dev.covey.agent.guests.instances.StandbyImages;
 import dev.covey.agent.guests.instances.UnassignedGrace;
+import dev.covey.agent.guests.logs.LogSearchTask;
 import dev.covey.agent.guests.migration.MigrationEngine;
 import dev.covey.agent.guests.migration.MigrationReceiver;
 import dev.covey.agent.guests.migration.MigrationSender;
@@ -263,6 +264,7 @@ public final class GuestComponent implements AgentProduct {
                         context.clock())
                 .all());
         all.putAll(new VolumeTasks(desired, engines.volumes(), replicator).all());
+        all.put(NodeRequest.TaskCase.SEARCH_LOGS, new LogSearchTask(engines.logs()));
         all.put(NodeRequest.TaskCase.OPEN_CONSOLE, new MachineConsoles(engines.qemu()::connect, context.tasks()));
         all.put(
                 NodeRequest.TaskCase.MIGRATION,
@@ -351,7 +353,8 @@ public final class GuestComponent implements AgentProduct {
                         pools,
                         space,
                         standby,
-                        loop("instance-logs", engines.logs()))
+                        loop("instance-logs", engines.logs()),
+                        loop("log-collector", engines.docker().logCollector()))
                 .forEach(StepLoop::start);
     }
 

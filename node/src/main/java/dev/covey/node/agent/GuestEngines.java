@@ -2,7 +2,7 @@ package dev.covey.node.agent;
 
 import dev.covey.agent.guests.docker.DockerEngine;
 import dev.covey.agent.guests.instances.DiskBallast;
-import dev.covey.agent.guests.instances.LogArchive;
+import dev.covey.agent.guests.logs.LogArchive;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.network.wireguard.WireGuardDriver;
 import dev.covey.agent.guests.qemu.MachineSnapshots;

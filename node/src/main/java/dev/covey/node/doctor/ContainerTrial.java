@@ -3,7 +3,7 @@ package dev.covey.node.doctor;
 import dev.covey.agent.guests.docker.DockerEngine;
 import dev.covey.agent.guests.forwarding.GuestForwarding;
 import dev.covey.agent.guests.instances.InstanceException;
-import dev.covey.agent.guests.instances.LogArchive;
+import dev.covey.agent.guests.logs.LogArchive;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.network.wireguard.WireGuardDriver;
 import dev.covey.agent.guests.volumes.VolumeMounts;

@@ -22,7 +22,6 @@ import tools.jackson.databind.JsonNode;
 /** Calls the local Podman or Docker, with a connection for each request, and translates its errors. Thread-safe. */
 final class DockerConnection {
 
-    private static final int ALL_LINES = 100_000;
     private static final int LIST_ATTEMPTS = 5;
 
     private static final Pattern LOADED = Pattern.compile("Loaded image(?:\\(s\\)|s)?(?: ID)?: *(\\S+)");
@@ -150,17 +149,6 @@ final class DockerConnection {
     private boolean isListed(JsonNode container) throws IOException {
         return !containers(Map.of("id", List.of(container.required("Id").asString())), Listed.ALL)
                 .isEmpty();
-    }
-
-    /**
-     * Starts a request for the last lines of a container's log. Podman 4.3 loses output without a final newline when it
-     * counts lines, so it does not count if the caller wants everything. The log's size is limited anyway.
-     */
-    EngineRequest log(String instance, int lines) {
-        return container("GET", instance, "/logs")
-                .query("tail", lines < ALL_LINES ? String.valueOf(lines) : "all")
-                .query("stdout", true)
-                .query("stderr", true);
     }
 
     /**

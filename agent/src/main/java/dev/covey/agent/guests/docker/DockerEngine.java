@@ -4,8 +4,8 @@ import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceEngine;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceOperations;
-import dev.covey.agent.guests.instances.LogArchive;
 import dev.covey.agent.guests.instances.RootTrash;
+import dev.covey.agent.guests.logs.LogArchive;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.network.PublishedPorts;
 import dev.covey.agent.guests.volumes.VolumeMounts;
@@ -17,6 +17,7 @@ import dev.covey.agent.platform.hoststate.ResourceKeeper;
 import dev.covey.model.guests.archive.ImageArchive;
 import dev.covey.model.json.Json;
 import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.runtime.task.StepLoop;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
@@ -63,7 +64,7 @@ public final class DockerEngine implements InstanceEngine {
     private final DockerConnection access;
     private final DockerNetworks networks;
     private final HostPrograms programs;
-    private final LogArchive logs;
+    private final LogCollector logs;
     private final Storage storage;
     private final Clock clock;
     private final AppliedSettings applied;
@@ -101,7 +102,7 @@ public final class DockerEngine implements InstanceEngine {
      *
      * @param socket where Podman listens if it has to be started
      * @param files by which they know each other
-     * @param logs receives the logs of containers that are deleted
+     * @param logs receives the containers' output
      */
     public DockerEngine(
             String node,
@@ -119,7 +120,7 @@ public final class DockerEngine implements InstanceEngine {
         this.declared = new DeclaredVolumes(storage.directory());
         this.users = new UserNamespaces(environment, Path.of("/proc"));
         this.node = node;
-        this.logs = logs;
+
         String repository = REPOSITORY + node;
         this.programs = host.programs();
         this.mounts = new ContainerMounts(
@@ -132,6 +133,7 @@ public final class DockerEngine implements InstanceEngine {
                 new PodmanService(socket, programs, clock),
                 applied::hasAny);
         this.access = new DockerConnection(choice, clock);
+        this.logs = new LogCollector(logs, access, applied);
         this.disks = new OwnDisks(node, storage.directory());
         this.sizes = new RunningSizes(access, storage, host);
         this.networking = new EngineNetworking(node, access, programs);
@@ -188,6 +190,7 @@ public final class DockerEngine implements InstanceEngine {
         disks.mountAll();
         access.reapExecs();
         Map<String, Container> all = access.call("to list containers", new ContainerStates(node, disks, data)::list);
+        logs.update(all);
         if (choice.isSystemEngine() && all.values().stream().anyMatch(Container::running)) {
             networkKeeper.watch(networking);
             forwardsKeeper.watch(staleForwards);
@@ -291,9 +294,9 @@ public final class DockerEngine implements InstanceEngine {
         return applied.newerThan(assigned);
     }
 
-    /** Returns the version of a stateful cluster that a container was created with; 0 for any other. */
-    int version(String instance) throws InstanceException {
-        return applied.find(instance).map(InstanceItem::getVersion).orElse(0);
+    /** Returns what copies the containers' output. Its steps are up to the caller. */
+    public StepLoop.Step logCollector() {
+        return logs;
     }
 
     @Override
@@ -332,6 +335,7 @@ public final class DockerEngine implements InstanceEngine {
             docker.syncStorage();
             return null;
         });
+        logs.watch(instance.getId());
     }
 
     /** Creates the container's network if it is missing, which two threads must not try at once. */
@@ -503,6 +507,7 @@ public final class DockerEngine implements InstanceEngine {
 
     @Override
     public Details update(InstanceItem instance) throws InstanceException {
+        logs.describe(instance);
         InstanceItem created = applied.of(instance);
         List<String> pending = new ArrayList<>(AppliedSettings.differences(created, instance));
         if (pending.contains(Details.VERSION)) {
@@ -561,10 +566,8 @@ public final class DockerEngine implements InstanceEngine {
     private void removeContainer(DockerConnection docker, String instance, boolean withDeclaredVolumes)
             throws IOException {
         try {
-            if (!disks.isUnavailable(instance)) {
-                var _ = docker.inspect(instance);
-                LogCollector.archive(docker, instance, logs, clock);
-            }
+            logs.watch(instance);
+            logs.catchUp(instance);
             docker.container("DELETE", instance, "")
                     .query("v", withDeclaredVolumes)
                     .query("force", true)
@@ -572,6 +575,7 @@ public final class DockerEngine implements InstanceEngine {
         } catch (EngineRequest.Refused e) {
             e.rethrowUnless(404); // already deleted
         }
+        logs.release(instance);
         if (withDeclaredVolumes) {
             declared.delete(docker, instance);
             disks.delete(instance);

@@ -2,7 +2,8 @@ package dev.covey.agent.guests.docker;
 
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceOperations;
-import dev.covey.agent.guests.instances.LogArchive;
+import dev.covey.agent.guests.logs.LogCursor;
+import dev.covey.agent.guests.logs.RawOutput;
 import dev.covey.agent.platform.requests.NodeReplyStream;
 import dev.covey.agent.platform.requests.TaskOutput;
 import dev.covey.model.json.Json;
@@ -13,6 +14,7 @@ import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Pull;
 import dev.covey.wire.v1.ReadLog;
 import dev.covey.wire.v1.RunCommand;
+import dev.covey.wire.v1.SearchLogs;
 import dev.covey.wire.v1.Size;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,7 +22,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -32,67 +33,56 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Reads logs, runs commands and exports images through the Docker Engine API. */
 record DockerOperations(
-        DockerEngine engine, DockerConnection access, RegistryPulls pulls, LogArchive logs, TaskRunner tasks)
+        DockerEngine engine, DockerConnection access, RegistryPulls pulls, LogCollector logs, TaskRunner tasks)
         implements InstanceOperations {
 
     private static final long POLL_MILLIS = 500;
-    private static final int CHUNK_BYTES = 16 << 10;
+
     private static final Duration REAPING_TIME = Duration.ofMillis(100);
 
-    /** A followed log may produce no output for as long as its reader stays connected. */
-    private static final Duration FOLLOW_TIMEOUT = Duration.ofDays(365);
-
+    /** To follow a log ends when its container does not run. */
     @Override
     public void readLog(String instance, ReadLog what, TaskOutput out) throws InstanceException {
-        int version = what.getVersion() == 0 ? 0 : engine.version(instance);
         access.call("to read the instance's log", docker -> {
-            if (version != 0 && version != what.getVersion()) {
-                readArchivedLog(instance, what.getLines(), out);
-                return null;
-            }
-            // Report a missing container before the stream starts.
-            try {
-                var _ = docker.inspect(instance);
-            } catch (EngineRequest.Refused e) {
-                rethrowUnlessDeleted(e);
-                readArchivedLog(instance, what.getLines(), out);
-                return null;
+            var query = SearchLogs.newBuilder().setInstance(instance).setLines(what.getLines());
+            LogCursor cursor = new LogCursor(logs.archive(), query.build(), what.getVersion(), out::isDisconnected);
+            logs.watch(instance);
+            Optional<Boolean> running = isRunning(docker, instance);
+            if (running.isEmpty() && !cursor.hasLogs()) {
+                throw new IOException("its worker has no log of it");
             }
             out.begun();
-            EngineRequest ask = docker.log(instance, what.getLines()).cancelWhen(out::isDisconnected);
-            if (what.getFollow()) {
-                ask.query("follow", true).timeout(FOLLOW_TIMEOUT);
-            }
-            try (InputStream log = ask.open()) {
-                ExecStream.copyFrames(log, out::output, out::errors);
-            } catch (EngineRequest.Refused e) {
-                rethrowUnlessDeleted(e);
-                writeInChunks(logs.read(instance, what.getLines()).orElseThrow(() -> e), out);
-            } catch (IOException e) {
-                if (!out.isDisconnected()) {
-                    throw e;
+            RawOutput raw = new RawOutput(out);
+            while (true) {
+                logs.catchUp(instance);
+                cursor.read(raw);
+                raw.flush();
+                if (!what.getFollow()
+                        || !running.orElse(false)
+                        || out.isDisconnected()
+                        || Thread.currentThread().isInterrupted()) {
+                    return null;
                 }
+                TaskRunner.pause(Duration.ofMillis(POLL_MILLIS));
+                running = isRunning(docker, instance);
             }
-            return null;
         });
+    }
+
+    /** Returns empty if the container is gone. */
+    private static Optional<Boolean> isRunning(DockerConnection docker, String instance) throws IOException {
+        try {
+            return Optional.of(docker.inspect(instance).at("/State/Running").asBoolean(false));
+        } catch (EngineRequest.Refused e) {
+            rethrowUnlessDeleted(e);
+            return Optional.empty();
+        }
     }
 
     /** Podman answers 500 instead of 404 if the container is deleted during the request. */
     private static void rethrowUnlessDeleted(EngineRequest.Refused refusal) throws IOException {
         if (!String.valueOf(refusal.getMessage()).contains("no such container")) {
             refusal.rethrowUnless(404);
-        }
-    }
-
-    private void readArchivedLog(String instance, int lines, TaskOutput out) throws IOException {
-        byte[] log = logs.read(instance, lines).orElseThrow(() -> new IOException("its worker has no log of it"));
-        out.begun();
-        writeInChunks(log, out);
-    }
-
-    private static void writeInChunks(byte[] log, TaskOutput out) throws IOException {
-        for (int from = 0; from < log.length; from += CHUNK_BYTES) {
-            out.output(Arrays.copyOfRange(log, from, Math.min(log.length, from + CHUNK_BYTES)));
         }
     }
 

@@ -31,6 +31,11 @@ record EngineProbe(DockerConnection docker) implements HostResource {
     }
 
     @Override
+    public String description() {
+        return "its container engine";
+    }
+
+    @Override
     public String remedy() {
         return "No container starts there or fails over to it. Run 'covey doctor' on that node.";
     }

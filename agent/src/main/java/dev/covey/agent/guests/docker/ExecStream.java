@@ -85,12 +85,12 @@ final class ExecStream implements AutoCloseable {
 
     /** Receives the chunks of one stream. */
     @FunctionalInterface
-    interface Chunks {
+    private interface Chunks {
         void accept(byte[] bytes) throws IOException;
     }
 
-    /** Splits the frames of a command or a log into standard output and standard error. */
-    static void copyFrames(InputStream frames, Chunks output, Chunks errors) throws IOException {
+    /** Splits the frames of a command into standard output and standard error. */
+    private static void copyFrames(InputStream frames, Chunks output, Chunks errors) throws IOException {
         DataInputStream response = new DataInputStream(frames);
         for (int kind = response.read(); kind >= 0; kind = response.read()) {
             response.skipNBytes(3);

@@ -1,38 +1,157 @@
 package dev.covey.agent.guests.docker;
 
-import dev.covey.agent.guests.instances.LogArchive;
-import dev.covey.runtime.time.Clock;
+import dev.covey.agent.guests.instances.InstanceEngine;
+import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.agent.guests.logs.LogArchive;
+import dev.covey.agent.guests.logs.LogSource;
+import dev.covey.model.ProblemException;
+import dev.covey.runtime.task.StepLoop;
+import dev.covey.wire.v1.InstanceItem;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.function.BooleanSupplier;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
-/** Copies the end of a container's log into the archive before the container is deleted. */
-final class LogCollector {
+/**
+ * Copies the output of all containers into the archive as they write it. It never fails: deleting a container may be
+ * what frees a full disk. Thread-safe.
+ */
+public final class LogCollector implements StepLoop.Step {
     private static final Logger LOG = LoggerFactory.getLogger(LogCollector.class);
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration INTERVAL = Duration.ofMillis(200);
+    private static final Duration WHILE_BUSY = Duration.ofMillis(10);
+    private static final Duration WITHOUT_CONTAINERS = Duration.ofSeconds(1);
+    private static final long BUSY_BYTES = 256 << 10;
 
-    private LogCollector() {}
+    private final LogArchive archive;
+    private final DockerConnection docker;
+    private final AppliedSettings applied;
+    private final Map<String, Watched> watched = new ConcurrentHashMap<>();
 
-    /** Never fails: deleting the container may be what frees a full disk. Keeps what arrives in time. */
-    static void archive(DockerConnection docker, String instance, LogArchive archive, Clock clock) {
-        LogArchive.LogTail tail = new LogArchive.LogTail();
-        long since = clock.nanos();
-        BooleanSupplier late = () -> clock.since(since).compareTo(TIMEOUT) > 0;
-        try {
-            try (InputStream log =
-                    docker.log(instance, LogArchive.MAX_LINES).cancelWhen(late).open()) {
-                ExecStream.copyFrames(log, tail::append, tail::append);
-            } catch (IOException e) {
-                if (!late.getAsBoolean()) {
-                    throw e;
-                }
-            }
-            archive.save(instance, tail);
-        } catch (IOException | RuntimeException e) {
-            LOG.warn("cannot keep the log of instance {}: {}", instance, e.getMessage());
+    /** One container. Its monitor is held while its file is read. */
+    private final class Watched {
+        final String container;
+        final EngineLogFile file;
+        volatile LogSource source;
+        boolean failing;
+        boolean closed;
+
+        Watched(String instance, JsonNode inspected, InstanceItem created) throws IOException {
+            container = inspected.required("Id").asString();
+            source = LogSource.of(created.toBuilder().setId(instance).build());
+            boolean podman = docker.isPodman();
+            file = new EngineLogFile(
+                    Path.of(inspected.path("LogPath").asString("")),
+                    podman ? EngineLogFile.Format.PODMAN : EngineLogFile.Format.DOCKER,
+                    archive.lastNanos(instance),
+                    lines -> archive.append(source, created.getVersion(), lines));
         }
+
+        synchronized long copy() {
+            try {
+                long bytes = closed ? 0 : file.copy();
+                failing = false;
+                return bytes;
+            } catch (IOException | ProblemException e) {
+                if (!failing) {
+                    LOG.warn("cannot keep the log of instance {}: {}", source.name(), e.getMessage());
+                }
+                failing = true;
+                return 0;
+            }
+        }
+
+        /** Copies all of a container that has stopped, including a last line without an end. */
+        synchronized void copyAll() {
+            if (copy() > 0) {
+                var _ = copy();
+            }
+        }
+
+        synchronized void close() {
+            copyAll();
+            closed = true;
+            try {
+                file.close();
+            } catch (IOException e) {
+                LOG.debug("cannot close the log of instance {}", source.name(), e);
+            }
+        }
+    }
+
+    LogCollector(LogArchive archive, DockerConnection docker, AppliedSettings applied) {
+        this.archive = archive;
+        this.docker = docker;
+        this.applied = applied;
+    }
+
+    LogArchive archive() {
+        return archive;
+    }
+
+    /** Takes the containers that the engine has, by the ids of their instances. */
+    void update(Map<String, InstanceEngine.Container> containers) {
+        containers.forEach((instance, container) -> {
+            Watched known = watched.get(instance);
+            if (known == null || !known.container.equals(container.id())) {
+                watch(instance);
+            }
+        });
+        archive.setPresent(containers.keySet());
+    }
+
+    /** Begins to copy the output of an instance's present container, unless it does that already. */
+    synchronized void watch(String instance) {
+        try {
+            JsonNode inspected = docker.inspect(instance);
+            Watched known = watched.get(instance);
+            if (known == null
+                    || !known.container.equals(inspected.required("Id").asString())) {
+                release(instance);
+                watched.put(
+                        instance,
+                        new Watched(
+                                instance, inspected, applied.find(instance).orElse(InstanceItem.getDefaultInstance())));
+            }
+        } catch (IOException | InstanceException e) {
+            LOG.debug("cannot find the log of instance {}", instance, e);
+        }
+    }
+
+    /** Takes the present name and owner of an instance. */
+    void describe(InstanceItem instance) {
+        Watched known = watched.get(instance.getId());
+        if (known != null && !known.source.equals(LogSource.of(instance))) {
+            known.source = LogSource.of(instance);
+            try {
+                archive.describe(known.source);
+            } catch (IOException | ProblemException e) {
+                LOG.debug("the next line of {} records its name", instance.getName(), e);
+            }
+        }
+    }
+
+    /** Copies all that a container has written so far. */
+    void catchUp(String instance) {
+        Optional.ofNullable(watched.get(instance)).ifPresent(Watched::copyAll);
+    }
+
+    /** Copies the rest of the output of a container that was deleted. */
+    void release(String instance) {
+        Optional.ofNullable(watched.remove(instance)).ifPresent(Watched::close);
+    }
+
+    @Override
+    public Duration step(long now) {
+        long most = watched.values().stream().mapToLong(Watched::copy).max().orElse(-1);
+        if (most < 0) {
+            return WITHOUT_CONTAINERS;
+        }
+        return most >= BUSY_BYTES ? WHILE_BUSY : INTERVAL;
     }
 }

@@ -2,7 +2,6 @@ package dev.covey.agent.guests.qemu;
 
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceOperations;
-import dev.covey.agent.guests.instances.LogArchive;
 import dev.covey.agent.guests.volumes.RootDiskExporter;
 import dev.covey.agent.platform.requests.NodeReplyStream;
 import dev.covey.agent.platform.requests.TaskOutput;
@@ -34,8 +33,7 @@ public record MachineOperations(QemuEngine engine, RootDiskExporter disks) imple
             long end = machine.sizeOf(QemuEngine.SERIAL_LOG);
             long start = Math.max(0, end - QemuEngine.KEPT_LOG_BYTES);
             long position = end
-                    - LogArchive.lastLines(
-                                    machine.read(QemuEngine.SERIAL_LOG, start, (int) (end - start)), what.getLines())
+                    - lastLines(machine.read(QemuEngine.SERIAL_LOG, start, (int) (end - start)), what.getLines())
                             .length;
             out.begun();
             while (position < end || (what.getFollow() && !out.isDisconnected() && engine.has(instance))) {
@@ -52,6 +50,18 @@ public record MachineOperations(QemuEngine engine, RootDiskExporter disks) imple
         } catch (IOException e) {
             throw new InstanceException(e);
         }
+    }
+
+    private static byte[] lastLines(byte[] log, int lines) {
+        int start = log.length;
+        int found = 0;
+        while (start > 0 && found < lines) {
+            start--;
+            if (start > 0 && log[start - 1] == '\n') {
+                found++;
+            }
+        }
+        return Arrays.copyOfRange(log, start, log.length);
     }
 
     /** The guest agent has no terminal and no input, and returns the output when the command ends. */

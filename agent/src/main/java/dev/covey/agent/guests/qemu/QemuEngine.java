@@ -2,7 +2,7 @@ package dev.covey.agent.guests.qemu;
 
 import dev.covey.agent.guests.instances.InstanceEngine;
 import dev.covey.agent.guests.instances.InstanceException;
-import dev.covey.agent.guests.instances.LogArchive;
+import dev.covey.agent.guests.logs.LogSource;
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.packages.SystemPackages;
@@ -439,9 +439,7 @@ public final class QemuEngine implements InstanceEngine {
     /** Never fails: deleting the machine may be what frees a full disk. */
     private void archiveLog(QemuMachine machine) {
         try {
-            LogArchive.LogTail tail = new LogArchive.LogTail();
-            tail.append(machine.tailOf(SERIAL_LOG, KEPT_LOG_BYTES));
-            host.logs().save(machine.id(), tail);
+            host.logs().keep(new LogSource(machine.id(), machine.id(), ""), machine.tailOf(SERIAL_LOG, KEPT_LOG_BYTES));
         } catch (IOException | ProblemException e) {
             LOG.warn("cannot keep the log of instance {}: {}", machine.id(), e.getMessage());
         }

@@ -1,6 +1,6 @@
 package dev.covey.agent.guests.qemu;
 
-import dev.covey.agent.guests.instances.LogArchive;
+import dev.covey.agent.guests.logs.LogArchive;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.platform.host.HostPrograms;

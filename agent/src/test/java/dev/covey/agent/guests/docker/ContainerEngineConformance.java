@@ -197,7 +197,16 @@ abstract class ContainerEngineConformance {
             return out.text().contains("last");
         });
         out.closed = true;
-        String sizes = PROGRAMS.output("find", directory.toString(), "-name", "*.log*", "-printf", "%s\\n");
+        String sizes = PROGRAMS.output(
+                "find",
+                directory.toString(),
+                "-name",
+                "*.log*",
+                "!",
+                "-path",
+                directory + "/logs/*",
+                "-printf",
+                "%s\\n");
         assertThat(sizes.lines().mapToLong(Long::parseLong).sum()).isBetween(1L, 22_000_000L);
     }
 

@@ -3,7 +3,7 @@ package dev.covey.agent.guests.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.covey.agent.guests.instances.LogArchive;
+import dev.covey.agent.guests.logs.LogArchive;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.volumes.VolumeMounts;
 import dev.covey.agent.guests.volumes.VolumeStore;

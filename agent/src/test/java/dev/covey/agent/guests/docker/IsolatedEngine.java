@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.covey.agent.guests.instances.InstanceException;
-import dev.covey.agent.guests.instances.LogArchive;
+import dev.covey.agent.guests.logs.LogArchive;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.volumes.VolumeMounts;
 import dev.covey.agent.guests.volumes.VolumeStore;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceReconciler;
-import dev.covey.agent.guests.instances.LogArchive;
+import dev.covey.agent.guests.logs.LogArchive;
 import dev.covey.agent.guests.migration.TestWorker;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.qemu.MachineMigration;

@@ -6,6 +6,7 @@ import dev.covey.cli.command.ApiField;
 import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.ConfirmOption;
 import dev.covey.cli.command.GlobalOptions;
+import dev.covey.cli.command.LogOptions;
 import dev.covey.cli.command.OperationFollower;
 import dev.covey.cli.command.WaitOptions;
 import dev.covey.cli.output.TrashAdvice;
@@ -74,7 +75,7 @@ public abstract sealed class ApplicationCommands permits ServiceCommands, JobCom
     @Command(name = "logs", description = "Prints the logs of a " + NOUN + "'s containers.")
     public int logs(
             @Mixin GlobalOptions options,
-            @Mixin ClusterLogOptions asked,
+            @Mixin LogOptions asked,
             @Parameters(paramLabel = "NAME", description = NAME) String name) {
         return client(options, name).logs(asked);
     }

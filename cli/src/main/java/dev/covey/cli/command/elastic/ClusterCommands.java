@@ -9,6 +9,7 @@ import dev.covey.cli.command.ApiField;
 import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.ConfirmOption;
 import dev.covey.cli.command.GlobalOptions;
+import dev.covey.cli.command.LogOptions;
 import dev.covey.cli.command.OperationFollower;
 import dev.covey.cli.command.cluster.BrandingOptions;
 import dev.covey.cli.command.cluster.ClusterDeleteCommand;
@@ -198,7 +199,7 @@ public final class ClusterCommands {
     @Command(name = "logs", description = "Prints an elastic cluster's instance logs and access log.")
     int logs(
             @Mixin GlobalOptions options,
-            @Mixin ClusterLogOptions asked,
+            @Mixin LogOptions asked,
             @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster) {
         return ElasticClient.ofCluster(options, cluster).logs(asked);
     }

@@ -12,17 +12,19 @@ import dev.covey.cli.client.InstanceOutputPrinter;
 import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.ConfirmOption;
 import dev.covey.cli.command.GlobalOptions;
+import dev.covey.cli.command.LogOptions;
+import dev.covey.cli.command.LogPrinter;
 import dev.covey.cli.command.OperationFollower;
 import dev.covey.cli.command.WaitOptions;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.cli.output.TableRow;
 import dev.covey.cli.output.TextTable;
-import dev.covey.model.FieldChecks;
 import dev.covey.model.PluralForms;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -166,14 +168,8 @@ record ElasticClient(GlobalOptions options, String noun, String name, String pat
     }
 
     /** Prints the logs, and returns the exit code. */
-    int logs(ClusterLogOptions asked) {
-        FieldChecks.range("--lines", asked.lines, 0, ClusterLogOptions.MAX_LINES);
-        ClusterLogs logs = new ClusterLogs(options.client(), options.output(), noun, path);
-        if (!asked.follow) {
-            return logs.print(asked.lines);
-        }
-        logs.follow(asked.lines);
-        return 0;
+    int logs(LogOptions asked) {
+        return new LogPrinter(options, asked, true).print(path, Map.of());
     }
 
     void scale(String size) {

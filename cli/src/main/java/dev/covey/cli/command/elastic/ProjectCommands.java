@@ -3,13 +3,14 @@ package dev.covey.cli.command.elastic;
 import dev.covey.cli.api.Api;
 import dev.covey.cli.apply.ManifestReader;
 import dev.covey.cli.apply.ProjectFiles;
-import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.ConfirmOption;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.ListOptions;
+import dev.covey.cli.command.LogOptions;
+import dev.covey.cli.command.LogPrinter;
 import dev.covey.cli.command.OperationFollower;
 import dev.covey.cli.command.TakeOverOption;
 import dev.covey.cli.json.JsonSource;
@@ -298,27 +299,19 @@ public final class ProjectCommands {
             @Parameters(index = "1..*", paramLabel = "SERVICE", description = "Services to show. Defaults to all.")
                     @Nullable
                     List<String> wanted,
-            @Option(
-                            names = {"-f", "--follow"},
-                            description = "Keep printing new lines.")
-                    boolean follow,
-            @Option(
-                            names = "--lines",
-                            paramLabel = "N",
-                            defaultValue = "100",
-                            description = "Lines of each instance. Defaults to ${DEFAULT-VALUE}.")
-                    int lines) {
-        List<Api.Project.Service> all = get(options, name).services();
-        Stream<Api.Project.Service> chosen =
-                wanted == null ? all.stream() : wanted.stream().map(each -> service(all, each));
-        List<ClusterLogs> logs = chosen.map(service ->
-                        new ClusterLogs(options.client().copy(), options.output(), service.type(), pathOf(service)))
-                .toList();
-        if (follow) {
-            ClusterLogs.followAll(logs, lines);
-            return 0;
-        }
-        return logs.stream().mapToInt(each -> each.print(lines)).max().orElse(0);
+            @Mixin LogOptions asked) {
+        List<Api.Project.Service> all =
+                wanted == null ? List.of() : get(options, name).services();
+        return new LogPrinter(options, asked, true)
+                .print(
+                        ApiRequests.of("projects", name),
+                        wanted == null
+                                ? Map.of()
+                                : Map.of(
+                                        "services",
+                                        wanted.stream()
+                                                .map(each -> service(all, each).name())
+                                                .collect(Collectors.joining(","))));
     }
 
     private static Api.Project.Service service(List<Api.Project.Service> all, String name) {
@@ -327,14 +320,6 @@ public final class ProjectCommands {
                 .findFirst()
                 .orElseThrow(() -> new CliException(
                         ExitCode.NOT_FOUND, "The project has no service '%s'.".formatted(CellFormatter.quoted(name))));
-    }
-
-    private static String pathOf(Api.Project.Service service) {
-        return "%s/%s/%s"
-                .formatted(
-                        ApiClient.CLUSTERS,
-                        ApiClient.encodeSegment(service.resourceName()),
-                        ApiClient.encodeSegment(service.id()));
     }
 
     @Command(name = "backup", description = "Backs up a project with its data, images, secrets and domains.")

@@ -2,16 +2,21 @@ package dev.covey.cli.command.guests;
 
 import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiReply;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.ImageFile;
 import dev.covey.cli.client.InstanceOutputPrinter;
 import dev.covey.cli.command.ApiField;
 import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.ConfirmOption;
 import dev.covey.cli.command.GlobalOptions;
+import dev.covey.cli.command.LogOptions;
+import dev.covey.cli.command.LogPrinter;
 import dev.covey.cli.command.OperationFollower;
 import dev.covey.cli.command.WaitOptions;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.InstanceProgress;
+import dev.covey.cli.output.LogLines;
 import dev.covey.cli.output.TableRow;
 import dev.covey.cli.output.TextTable;
 import dev.covey.model.json.Json;
@@ -19,6 +24,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -262,10 +268,32 @@ public final class InstanceCommands {
     int logs(
             @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.") String name,
-            @Mixin LogOptions options) {
-        String path = ApiRequests.of(ALL, name) + "/log" + options.query();
-        return new InstanceOutputPrinter(System.out, System.err)
-                .copy(globalOptions.client().events(path), id -> {});
+            @Mixin LogOptions options,
+            @Option(
+                            names = "--failed",
+                            description = "The log of its last failure, even if it now runs on another worker.")
+                    boolean failed) {
+        String path = ApiRequests.of(ALL, name);
+        if (failed && !options.wantsOnlyTail()) {
+            throw new CliException(
+                    ExitCode.USAGE, "--failed takes only --lines. A search covers all workers without it.");
+        }
+        if (options.wantsOnlyTail()) {
+            String query = "/log?lines=%d&follow=%b&failed=%b"
+                    .formatted(Objects.requireNonNullElse(options.lines, 100), options.follow, failed);
+            try (LogLines out = new LogLines(line -> globalOptions.output().value(LogLines.printable(line)));
+                    LogLines errors =
+                            new LogLines(line -> globalOptions.output().note(LogLines.printable(line)))) {
+                return new InstanceOutputPrinter(out, errors)
+                        .copy(globalOptions.client().events(path + query), _ -> {});
+            } catch (CliException e) {
+                if (e.exit() != ExitCode.NOT_FOUND) {
+                    throw e;
+                }
+                options.follow = false; // it is deleted, but a worker may have kept its log
+            }
+        }
+        return new LogPrinter(globalOptions, options, false).print(path, Map.of());
     }
 
     @Command(name = "exec", description = "Runs a command in an instance.")

@@ -40,10 +40,10 @@ final class ClusterOutputTest {
     }
 
     @Test
-    void aReopenedLogGoesOnAfterWhatWasPrinted() {
-        assertThat(LogLines.after(List.of(1, 2, 3), List.of(2, 3, 4))).containsExactly(4);
-        assertThat(LogLines.after(List.of(1, 2), List.of(1, 2, 1, 2))).containsExactly(1, 2);
-        assertThat(LogLines.after(List.of(1, 2), List.of(7, 8))).containsExactly(7, 8);
-        assertThat(LogLines.after(List.of(1, 1), List.of(1, 1))).isEmpty();
+    void noEscapeCodeOfALogReachesTheTerminal() {
+        assertThat(LogLines.printable("\033[1;31mred\033[0m\tзелёный\r")).isEqualTo("red\tзелёный");
+        assertThat(LogLines.printable("a\033]52;c;aGk=\007b\033]0;title\033\\c\033cd\u009b2J\u202ee\b"))
+                .isEqualTo("abcd2Je");
+        assertThat(LogLines.printable("\033]0;never ends")).doesNotContain("\033");
     }
 }

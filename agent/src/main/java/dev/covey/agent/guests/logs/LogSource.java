@@ -1,0 +1,16 @@
+package dev.covey.agent.guests.logs;
+
+import dev.covey.wire.v1.InstanceItem;
+
+/**
+ * Who writes a log.
+ *
+ * @param instance id
+ * @param owner id of its elastic cluster; empty for none
+ */
+public record LogSource(String instance, String name, String owner) {
+    /** Returns the source of an instance's log. */
+    public static LogSource of(InstanceItem instance) {
+        return new LogSource(instance.getId(), instance.getName(), instance.getOwner());
+    }
+}
