@@ -22,6 +22,11 @@ public record ProblemDetails(JsonNode problem) {
         return problem.path("hostKey").asString("");
     }
 
+    /** Returns the type of that host key, as in the name of its file. */
+    public String hostKeyType() {
+        return problem.path("hostKeyType").asString("");
+    }
+
     String documentation() {
         return problem.path("documentation").asString("");
     }

@@ -4,6 +4,7 @@ import dev.covey.master.cluster.ApiDependencies;
 import dev.covey.master.cluster.ProductSet;
 import dev.covey.master.cluster.addresses.HostAddresses;
 import dev.covey.master.cluster.membership.ServerProvisioner;
+import dev.covey.master.cluster.membership.SshHostKey;
 import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
 import dev.covey.master.cluster.membership.ssh.SshCredentials;
 import dev.covey.master.cluster.status.PackageSource;
@@ -254,8 +255,8 @@ public final class ApiFixture implements AutoCloseable {
     private ServerProvisioner provisioner() {
         return new ServerProvisioner() {
             @Override
-            public String hostKey(String host, int port) {
-                return "SHA256:" + "a".repeat(43);
+            public SshHostKey hostKey(String host, int port) {
+                return new SshHostKey("ed25519", "SHA256:" + "a".repeat(43));
             }
 
             @Override

@@ -1,6 +1,7 @@
 package dev.covey.node.master;
 
 import dev.covey.master.cluster.membership.ServerProvisioner;
+import dev.covey.master.cluster.membership.SshHostKey;
 import dev.covey.master.cluster.membership.ssh.ConnectJob;
 import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
 import dev.covey.master.cluster.membership.ssh.SshConnector;
@@ -80,7 +81,7 @@ final class ProvisioningComponent implements ServerProvisioner, PackageSource {
     }
 
     @Override
-    public String hostKey(String host, int port) {
+    public SshHostKey hostKey(String host, int port) {
         try (SshConnector ssh = new SshConnector()) {
             return ssh.hostKey(new SshTarget(host, port, "root"));
         }

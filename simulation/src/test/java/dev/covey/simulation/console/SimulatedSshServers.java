@@ -1,6 +1,7 @@
 package dev.covey.simulation.console;
 
 import dev.covey.master.cluster.membership.ServerProvisioner;
+import dev.covey.master.cluster.membership.SshHostKey;
 import dev.covey.master.cluster.membership.join.SshConnectHandler;
 import dev.covey.master.cluster.membership.ssh.InstallStage;
 import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
@@ -35,8 +36,8 @@ final class SimulatedSshServers implements ServerProvisioner, OperationJob {
     }
 
     @Override
-    public String hostKey(String host, int port) {
-        return "SHA256:" + "a".repeat(43);
+    public SshHostKey hostKey(String host, int port) {
+        return new SshHostKey("ed25519", "SHA256:" + "a".repeat(43));
     }
 
     @Override

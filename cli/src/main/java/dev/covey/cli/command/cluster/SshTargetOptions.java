@@ -37,8 +37,9 @@ public final class SshTargetOptions {
     @Option(
             names = "--host-key",
             paramLabel = "SHA256:…",
-            description = "Fingerprint of the server's SSH host key. Without it, you must confirm an unknown key in a"
-                    + " terminal.")
+            description =
+                    "Fingerprint of one of the server's SSH host keys. Without it, you must confirm an unknown key in a"
+                            + " terminal.")
     @Nullable
     String hostKey;
 
@@ -72,27 +73,24 @@ public final class SshTargetOptions {
             if (!exception.code().equals("host_key_unconfirmed")) {
                 throw exception;
             }
-            String key = exception
-                    .problem()
-                    .map(p -> new ProblemDetails(p).hostKey())
-                    .orElse("");
-            body.server().hostKey(confirmed(key));
+            body.server()
+                    .hostKey(confirmed(new ProblemDetails(exception.problem().orElseThrow())));
             return client.post(path, body);
         }
     }
 
-    private String confirmed(String key) {
+    private String confirmed(ProblemDetails presented) {
+        String key = presented.hostKey();
+        String advice =
+                "%1$s presents the %2$s host key %3$s. Compare it with the server's own ('ssh-keygen -lf /etc/ssh/ssh_host_%2$s_key.pub' there)"
+                        .formatted(target, presented.hostKeyType(), key);
         String answer = UserTerminal.find()
-                .map(c -> c.readLine("%s presents the host key %s. Trust it? [y/N] ", target, key))
+                .map(c -> c.readLine("%s. Trust it? [y/N] ", advice))
                 .orElse("");
         if (answer.strip().equalsIgnoreCase("y")) {
             return key;
         }
         throw new CliException(
-                ExitCode.CONFLICT,
-                "The host key of %s is not known yet; the server presents %s.".formatted(target, key)
-                        + " Compare it with the server's own ('ssh-keygen -lf"
-                        + " /etc/ssh/ssh_host_ed25519_key.pub' there), then add --host-key "
-                        + key);
+                ExitCode.CONFLICT, "The host key is not known yet. %s, then add --host-key %s".formatted(advice, key));
     }
 }

@@ -37,11 +37,11 @@ public interface ServerProvisioner {
     }
 
     /**
-     * Returns a server's host key as {@code SHA256:…}. Blocks for a bounded time.
+     * Returns a server's host key. Blocks for a bounded time.
      *
      * @throws dev.covey.model.ProblemException if it is unreachable
      */
-    String hostKey(String host, int port);
+    SshHostKey hostKey(String host, int port);
 
     /** Holds SSH credentials for an operation's next attempt. */
     void remember(String operation, Access access);

@@ -2,6 +2,7 @@ package dev.covey.master.cluster.membership.join;
 
 import dev.covey.master.cluster.membership.NodeInputParser;
 import dev.covey.master.cluster.membership.ServerProvisioner;
+import dev.covey.master.cluster.membership.SshHostKey;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.command.CommandPreconditions;
@@ -108,15 +109,17 @@ public final class SshConnectHandler {
 
     /** Returns a 409 response with the server's host key, for the caller to verify. */
     private ApiResponse unconfirmed(ServerProvisioner.Access access) {
-        String key = provisioner.hostKey(access.host(), access.port());
+        SshHostKey key = provisioner.hostKey(access.host(), access.port());
         Problem problem = new Problem.Conflict(
                 "host_key_unconfirmed",
-                "The host key of %s is not confirmed; the server shows %s.".formatted(access.host(), key)
-                        + " Compare it with the server's own and send it as hostKey.");
+                "The host key of %s is not confirmed; the server shows the %s key %s. Compare it with the output of '%s' on the server, and send it as hostKey."
+                        .formatted(access.host(), key.type(), key.fingerprint(), key.checkCommand()));
         return ApiResponse.of(
                 ProblemResponses.status(problem),
                 "application/problem+json",
-                Json.bytes(ProblemResponses.details(problem).put("hostKey", key)));
+                Json.bytes(ProblemResponses.details(problem)
+                        .put("hostKey", key.fingerprint())
+                        .put("hostKeyType", key.type())));
     }
 
     private ApiResponse started(

@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.membership.ssh;
 
+import dev.covey.master.cluster.membership.SshHostKey;
 import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -8,12 +9,18 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.security.PublicKey;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.apache.sshd.client.SshClient;
 import org.apache.sshd.client.session.ClientSession;
 import org.apache.sshd.common.AttributeRepository;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.digest.BuiltinDigests;
+import org.apache.sshd.common.session.Session;
+import org.apache.sshd.common.session.SessionListener;
 import org.apache.sshd.core.CoreModuleProperties;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +31,9 @@ public final class SshConnector implements AutoCloseable {
     private static final Duration LOGIN = Duration.ofSeconds(20);
 
     private static final AttributeRepository.AttributeKey<HostKey> HOST_KEY = new AttributeRepository.AttributeKey<>();
+
+    /** The types of host keys, in OpenSSH's order of preference. */
+    private static final List<String> KEY_TYPES = List.of("ed25519", "ecdsa", "rsa");
 
     private final SshClient client;
 
@@ -36,12 +46,23 @@ public final class SshConnector implements AutoCloseable {
         CoreModuleProperties.HEARTBEAT_INTERVAL.set(client, Duration.ofSeconds(5));
         CoreModuleProperties.HEARTBEAT_NO_REPLY_MAX.set(client, 3);
         client.setServerKeyVerifier(SshConnector::verify);
+        client.addSessionListener(new SessionListener() {
+            @Override
+            public void sessionCreated(Session session) {
+                String type = hostKeyOf((ClientSession) session).preferredType;
+                session.setSignatureFactories(client.getSignatureFactories().stream()
+                        .sorted(Comparator.comparing(
+                                algorithm -> !algorithm.getName().contains(type)
+                                        || algorithm.getName().contains("-cert-")))
+                        .toList());
+            }
+        });
         client.start();
     }
 
-    /** Returns a server's host key fingerprint, such as {@code SHA256:…}, without logging in. */
-    public String hostKey(SshTarget target) {
-        HostKey hostKey = new HostKey(null);
+    /** Returns a server's host key, without logging in. */
+    public SshHostKey hostKey(SshTarget target) {
+        HostKey hostKey = new HostKey(KEY_TYPES.getFirst(), null);
         try (ClientSession session = connect(target, hostKey)) {
             session.auth().verify(LOGIN);
         } catch (IOException e) {
@@ -53,25 +74,29 @@ public final class SshConnector implements AutoCloseable {
         return Objects.requireNonNull(hostKey.seen);
     }
 
-    /** Logs in to a server that presents the expected host key. */
+    /** Logs in to a server that has a host key, of any type, with the expected fingerprint. */
     public SshSession login(SshTarget target, String expectedKey, SshCredentials credentials) {
-        HostKey hostKey = new HostKey(expectedKey);
-        ClientSession session = null;
-        try {
-            session = connect(target, hostKey);
-            SshAuthentication.add(session, credentials);
-            session.auth().verify(LOGIN);
-            return new SshSession(session);
-        } catch (IOException e) {
-            if (session != null) {
-                session.close(true);
+        Set<SshHostKey> presented = new LinkedHashSet<>();
+        for (String type : KEY_TYPES) {
+            HostKey hostKey = new HostKey(type, expectedKey);
+            ClientSession session = null;
+            try {
+                session = connect(target, hostKey);
+                SshAuthentication.add(session, credentials);
+                session.auth().verify(LOGIN);
+                return new SshSession(session);
+            } catch (IOException e) {
+                if (session != null) {
+                    session.close(true);
+                }
+                SshHostKey seen = hostKey.seen;
+                if (seen == null || seen.fingerprint().equals(expectedKey)) {
+                    throw seen == null ? unreachable(target, e) : refused(target);
+                }
+                presented.add(seen);
             }
-            String seen = hostKey.seen;
-            if (seen == null) {
-                throw unreachable(target, e);
-            }
-            throw seen.equals(expectedKey) ? refused(target) : otherKey(target, expectedKey, seen);
         }
+        throw otherKey(target, expectedKey, presented.iterator().next());
     }
 
     private ClientSession connect(SshTarget target, HostKey hostKey) throws IOException {
@@ -85,18 +110,26 @@ public final class SshConnector implements AutoCloseable {
 
     /** Verifies the host key during key exchange, before any credentials are sent. */
     private static boolean verify(ClientSession session, SocketAddress from, PublicKey key) {
-        HostKey hostKey = Objects.requireNonNull(session.getConnectionContext().getAttribute(HOST_KEY));
+        HostKey hostKey = hostKeyOf(session);
         String found = fingerprint(key);
-        hostKey.seen = found;
+        String algorithm = KeyUtils.getKeyType(key);
+        hostKey.seen = new SshHostKey(
+                KEY_TYPES.stream().filter(algorithm::contains).findFirst().orElse("dsa"), found);
         return hostKey.expected == null || hostKey.expected.equals(found);
+    }
+
+    private static HostKey hostKeyOf(ClientSession session) {
+        return Objects.requireNonNull(session.getConnectionContext().getAttribute(HOST_KEY));
     }
 
     /** The expected and the presented host key of one connection. */
     private static final class HostKey {
         private final @Nullable String expected;
-        private volatile @Nullable String seen;
+        private final String preferredType;
+        private volatile @Nullable SshHostKey seen;
 
-        HostKey(@Nullable String expected) {
+        HostKey(String preferredType, @Nullable String expected) {
+            this.preferredType = preferredType;
             this.expected = expected;
         }
     }
@@ -119,11 +152,11 @@ public final class SshConnector implements AutoCloseable {
                 "The server refused the login as %s. Check user, password or".formatted(target) + " key."));
     }
 
-    private static ProblemException otherKey(SshTarget target, String expected, String found) {
+    private static ProblemException otherKey(SshTarget target, String expected, SshHostKey found) {
         return new ProblemException(new Problem.Failed(
                 "host_key_changed",
-                "The host key at %2$s is %3$s, not %1$s. It may be another machine: make"
-                                .formatted(expected, target.host(), found)
+                "No host key at %s is %s. Its %s key is %s. It may be another machine: make"
+                                .formatted(target.host(), expected, found.type(), found.fingerprint())
                         + " sure before you accept it."));
     }
 

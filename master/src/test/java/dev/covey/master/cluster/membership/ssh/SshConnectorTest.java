@@ -3,6 +3,7 @@ package dev.covey.master.cluster.membership.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.covey.master.cluster.membership.SshHostKey;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import java.io.IOException;
@@ -11,9 +12,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.util.List;
+import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
 import org.apache.sshd.server.SshServer;
 import org.apache.sshd.server.shell.ProcessShellCommandFactory;
@@ -62,14 +65,35 @@ final class SshConnectorTest {
 
     @Test
     void theHostKeyIsShownWithoutLoggingIn() {
-        assertThat(ssh.hostKey(server())).matches("SHA256:[A-Za-z0-9+/]{43}");
+        assertThat(ssh.hostKey(server()).type()).isEqualTo("ecdsa");
+        assertThat(ssh.hostKey(server()).fingerprint()).matches("SHA256:[A-Za-z0-9+/]{43}");
+    }
+
+    @Test
+    void theKeyThatIsShownIsNamedAndAnyOfTheServersKeysAdmitsIt() throws GeneralSecurityException {
+        List<KeyPair> keys = List.of(
+                KeyUtils.generateKeyPair(KeyPairProvider.ECDSA_SHA2_NISTP256, 256),
+                KeyUtils.generateKeyPair(KeyPairProvider.SSH_RSA, 2048),
+                KeyUtils.generateKeyPair(KeyPairProvider.SSH_ED25519, 256));
+        sshd.setKeyPairProvider(KeyPairProvider.wrap(keys));
+
+        assertThat(ssh.hostKey(server()))
+                .isEqualTo(new SshHostKey(
+                        "ed25519", KeyUtils.getFingerPrint(keys.getLast().getPublic())));
+        for (KeyPair key : keys) {
+            try (SshSession session = ssh.login(
+                    server(), KeyUtils.getFingerPrint(key.getPublic()), new SshCredentials.Password("right"))) {
+                assertThat(session.run("true", "", BOUND).exit()).isZero();
+            }
+        }
     }
 
     @Test
     void aLoginRunsCommandsAndSendsFiles() throws IOException {
         Path file = Files.writeString(temp.resolve("file"), "content".repeat(100_000));
         Path target = temp.resolve("target");
-        try (SshSession session = ssh.login(server(), ssh.hostKey(server()), new SshCredentials.Password("right"))) {
+        try (SshSession session =
+                ssh.login(server(), ssh.hostKey(server()).fingerprint(), new SshCredentials.Password("right"))) {
             assertThat(session.run("cat", "said", BOUND).output()).isEqualTo("said");
             assertThat(session.run("false", "", BOUND).exit()).isEqualTo(1);
             session.send(file, target.toString(), _ -> {});
@@ -86,7 +110,7 @@ final class SshConnectorTest {
 
     @Test
     void aWrongPasswordIsRefusedWithoutShowingIt() {
-        String key = ssh.hostKey(server());
+        String key = ssh.hostKey(server()).fingerprint();
         assertThatThrownBy(() -> ssh.login(server(), key, new SshCredentials.Password("secret-wrong")))
                 .satisfies(e -> assertThat(code(e)).isEqualTo("ssh_login_refused"))
                 .hasMessageNotContaining("secret-wrong");
@@ -115,7 +139,8 @@ final class SshConnectorTest {
 
     @Test
     void commandOutputIsBounded() {
-        try (SshSession session = ssh.login(server(), ssh.hostKey(server()), new SshCredentials.Password("right"))) {
+        try (SshSession session =
+                ssh.login(server(), ssh.hostKey(server()).fingerprint(), new SshCredentials.Password("right"))) {
             String output = session.run("head -c 5000000 /dev/zero", "", BOUND).output();
             assertThat(output.getBytes(StandardCharsets.UTF_8)).hasSize(64 * 1024);
         }
