@@ -56,7 +56,7 @@ public record ComposeBuild(
             build.require(
                     Stream.concat(Stream.of(directory), file.stream())
                             .noneMatch(path -> source.typeOf(path) == ComposeSource.PathType.FORBIDDEN),
-                    "reads files outside the project's directory. If the project may have them, allow that with --read.");
+                    "reads files outside the project's directory. If the project may have them, allow that in the command line (--read).");
             where = directory.toString();
             dockerfile = dockerfile.isEmpty() ? "" : file.map(Path::toString).orElse("");
         }

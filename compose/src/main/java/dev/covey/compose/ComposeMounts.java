@@ -234,7 +234,7 @@ final class ComposeMounts {
 
     private static void refuseOutside(String source, ComposeValue at) {
         at.refuse(
-                "names '%s', outside the project's directory. If the project may have a copy of it, allow that with --read."
+                "names '%s', outside the project's directory. If the project may have a copy of it, allow that in the command line (--read)."
                         .formatted(source));
     }
 

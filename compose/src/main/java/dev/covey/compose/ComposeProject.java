@@ -6,10 +6,12 @@ import dev.covey.model.elastic.ProjectDefinition;
 import dev.covey.model.elastic.ProjectDefinition.ServiceDefinition;
 import dev.covey.model.elastic.ProjectDefinition.ServiceDependency;
 import dev.covey.model.elastic.ProjectDefinition.VolumeDefinition;
+import dev.covey.model.elastic.ProjectOrigin;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +38,8 @@ public final class ComposeProject {
      * @param errors sentences that each begin with a file and a line
      * @param warnings sentences about what differs from Docker
      * @param hiddenValues the values of the variables in the files, longest first. They may be passwords
+     * @param origin the files, and the variables that they have asked for
+     * @param unset the variables that have neither a value nor a default
      */
     public record Translation(
             String name,
@@ -43,7 +47,9 @@ public final class ComposeProject {
             Map<String, ComposeBuild> builds,
             List<String> errors,
             List<String> warnings,
-            List<String> hiddenValues) {
+            List<String> hiddenValues,
+            ProjectOrigin origin,
+            Set<String> unset) {
 
         /** Returns a text without the values of variables. */
         public String redacted(String text) {
@@ -62,6 +68,8 @@ public final class ComposeProject {
     private final ComposeLoader loader;
     private final ComposeFindings findings;
     private final Set<String> hiddenValues = new HashSet<>();
+    private final Map<String, String> usedVariables = new HashMap<>();
+    private final Set<String> unset = new TreeSet<>();
     private final String name;
     private final ComposeValue root;
     private final Map<String, ComposeValue> services;
@@ -91,7 +99,7 @@ public final class ComposeProject {
                 .toLowerCase(Locale.ROOT)
                 .replaceAll("[^a-z0-9_-]", "");
         var named = new ComposeVariables(
-                variable -> variable.equals("COMPOSE_PROJECT_NAME") ? Optional.of(name) : variables.get(variable),
+                variable -> variable.equals("COMPOSE_PROJECT_NAME") ? Optional.of(name) : used(variables, variable),
                 this::replaced);
         this.root = loader.load(files, new ComposeValue.FileScope(directory, named, findings), 0)
                 .allowing("version", "name", "services", "volumes", "networks", "secrets", "configs");
@@ -109,7 +117,7 @@ public final class ComposeProject {
     public static Translation translate(ComposeSource source, List<Path> files, Optional<String> name) {
         ComposeFindings findings = new ComposeFindings();
         try {
-            return new ComposeProject(source, files, name, findings).translate();
+            return new ComposeProject(source, files, name, findings).translate(files);
         } catch (ComposeException | ProblemException e) {
             findings.error(
                     "",
@@ -117,7 +125,14 @@ public final class ComposeProject {
                             ? refusal.problem().message()
                             : String.valueOf(e.getMessage()));
             return new Translation(
-                    "", new ProjectDefinition(List.of(), List.of()), Map.of(), findings.errors(), List.of(), List.of());
+                    "",
+                    new ProjectDefinition(List.of(), List.of()),
+                    Map.of(),
+                    findings.errors(),
+                    List.of(),
+                    List.of(),
+                    ProjectOrigin.of(List.of(), Map.of()),
+                    Set.of());
         }
     }
 
@@ -135,7 +150,16 @@ public final class ComposeProject {
         return variables;
     }
 
+    private Optional<String> used(ComposeVariables variables, String variable) {
+        Optional<String> value = variables.get(variable);
+        value.ifPresent(text -> usedVariables.put(variable, text));
+        return value;
+    }
+
     private void replaced(String variable, Optional<String> value) {
+        if (value.isEmpty()) {
+            unset.add(variable);
+        }
         value.ifPresentOrElse(
                 hiddenValues::add,
                 () -> findings.warn(
@@ -156,13 +180,13 @@ public final class ComposeProject {
         return active;
     }
 
-    private Translation translate() {
+    private Translation translate(List<Path> files) {
         root.get("name").require(name.matches(ProjectDefinition.NAME), "must be up to 40 letters, digits, - and _.");
         root.get(ComposeExtension.KEY)
                 .require(!root.get(ComposeExtension.KEY).isSet(), "belongs into a service or a volume.");
         if (services.isEmpty() || services.size() > ProjectDefinition.MAX_SERVICES) {
             root.get("services")
-                    .refuse("must have 1 to %d services, not counting those of other profiles than --profile names."
+                    .refuse("must have 1 to %d services, not counting those of inactive profiles (--profile)."
                             .formatted(ProjectDefinition.MAX_SERVICES));
             services.clear();
         }
@@ -204,7 +228,15 @@ public final class ComposeProject {
                         .sorted(Comparator.comparingInt(String::length)
                                 .reversed()
                                 .thenComparing(Comparator.naturalOrder()))
-                        .toList());
+                        .toList(),
+                ProjectOrigin.of(
+                        files.stream()
+                                .map(file -> new ProjectOrigin.ComposeFile(
+                                        String.valueOf(file.getFileName()),
+                                        source.text(file, ComposeYaml.MAX_BYTES).orElse("")))
+                                .toList(),
+                        usedVariables),
+                unset);
     }
 
     private boolean isFolder(Path path) {

@@ -5,10 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The variables of a Compose file (Compose specification, "Interpolation" and "Env_file format"). Errors are
@@ -47,6 +50,16 @@ final class ComposeVariables {
 
     Optional<String> get(String name) {
         return values.apply(name);
+    }
+
+    /** Returns the names that stand alone on a line of a file. */
+    static Set<String> namesWithoutValue(String text) {
+        return LINE.matcher(text)
+                .results()
+                .filter(line -> line.group("name") != null
+                        && Stream.of("single", "double", "bare").allMatch(form -> line.group(form) == null))
+                .map(line -> line.group("name"))
+                .collect(Collectors.toSet());
     }
 
     /** Returns the variables of a file, whose values may refer to earlier ones. */

@@ -1,7 +1,9 @@
 package dev.covey.compose;
 
+import dev.covey.model.elastic.ProjectOrigin;
 import dev.covey.model.json.Json;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,14 +12,27 @@ import java.util.Optional;
  * A project that consists of one Compose file and its {@code .env}, as they are pasted into the console.
  *
  * @param variables the text of {@code .env}
+ * @param kept the variables of the last deploy. A name without a value in {@code .env} takes its value from them
  */
-public record PastedProject(String compose, String variables) implements ComposeSource {
+public record PastedProject(String compose, String variables, Map<String, String> kept) implements ComposeSource {
 
     private static final Path FILE = Path.of("/project/compose.yaml");
+
+    public PastedProject {
+        kept = new HashMap<>(kept);
+        kept.keySet().retainAll(ComposeVariables.namesWithoutValue(variables));
+    }
 
     /** Translates it into the project with this name. */
     public ComposeProject.Translation translate(String name) {
         return ComposeProject.translate(this, List.of(FILE), Optional.of(name));
+    }
+
+    /** Returns what a translation without errors was made from, with all variables, because env_file may name them. */
+    public ProjectOrigin origin() {
+        return ProjectOrigin.of(
+                List.of(new ProjectOrigin.ComposeFile("compose.yaml", compose)),
+                new ComposeVariables(this::variable, (_, _) -> {}).parse(FILE.resolveSibling(".env"), variables));
     }
 
     private Optional<String> find(Path path) {
@@ -27,7 +42,7 @@ public record PastedProject(String compose, String variables) implements Compose
 
     @Override
     public Optional<String> variable(String name) {
-        return Optional.empty();
+        return Optional.ofNullable(kept.get(name));
     }
 
     @Override

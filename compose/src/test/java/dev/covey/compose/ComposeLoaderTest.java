@@ -2,6 +2,7 @@ package dev.covey.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -164,6 +165,7 @@ final class ComposeLoaderTest {
                 "{services: {a: {image: a, secrets: [s]}}, secrets: {s: {file: /etc/passwd}}}"
             })
     void aPastedProjectReadsNothingOfTheMachine(String yaml) {
-        assertThat(new PastedProject(yaml, "").translate("shop").errors()).isNotEmpty();
+        assertThat(new PastedProject(yaml, "", Map.of()).translate("shop").errors())
+                .isNotEmpty();
     }
 }

@@ -191,6 +191,7 @@ public final class ProjectDeployer implements AutoCloseable {
     private DeployBody body(boolean takeOver) {
         return new DeployBody(
                 project.definition()
+                        .withOrigin(project.origin().ifSmall())
                         .mapServices(service -> builds.containsKey(service.name())
                                 ? service.withBuilt(built.getOrDefault(service.name(), ProjectDefinition.UNBUILT))
                                 : service),

@@ -17,12 +17,15 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param services Its services and jobs, at most 100.
  * @param volumes The volumes that they mount.
+ * @param origin What it was made from.
  */
 @Copyable
 @StoredAt("sealed/project")
 public record ProjectDefinition(
         List<ServiceDefinition> services,
-        @Setting(byDefault = "[]") List<VolumeDefinition> volumes) implements ProjectDefinitionBuilder.With {
+        @Setting(byDefault = "[]") List<VolumeDefinition> volumes,
+        Optional<ProjectOrigin> origin)
+        implements ProjectDefinitionBuilder.With {
 
     /** How many services and jobs a project may have. */
     public static final int MAX_SERVICES = 100;
@@ -193,6 +196,11 @@ public record ProjectDefinition(
                             "among the project's services",
                             need.service()));
         }
+    }
+
+    /** Creates one without an origin. */
+    public ProjectDefinition(List<ServiceDefinition> services, List<VolumeDefinition> volumes) {
+        this(services, volumes, Optional.empty());
     }
 
     /** Returns the service or job with this name. */

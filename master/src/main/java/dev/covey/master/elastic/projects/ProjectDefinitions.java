@@ -52,7 +52,7 @@ final class ProjectDefinitions {
             services.add(service.withVolumes(mounts)
                     .withSettings(protects ? service.settings().deepCopy().put("protect", true) : service.settings()));
         }
-        return new ProjectDefinition(services, List.copyOf(volumes.values()));
+        return new ProjectDefinition(services, List.copyOf(volumes.values()), asked.origin());
     }
 
     private static boolean isCovered(ServiceDefinition service, String path) {

@@ -169,14 +169,19 @@ public record ProjectDeployJob(ImagePullJob images, RolloutJob rollouts, JobComm
                                 service.spec().definition().shape() instanceof WorkloadShape.StatefulService);
     }
 
-    /** A deploy that has changed nothing leaves no version. */
+    /**
+     * A deploy that has changed no service leaves no version. The current one gets its files, whose comments may be
+     * new.
+     */
     private String finish(
             JobContext job, ProjectTarget target, ProjectVersion version, Optional<ProjectVersion> previous)
             throws InterruptedException {
         boolean same = previous.filter(old -> old.number() == version.number() - 1
                                 && old.images().equals(version.images()))
                         .isPresent()
-                && target.previous().map(Json::text).equals(Optional.of(Json.text(target.definition())));
+                && target.previous()
+                        .map(old -> Json.text(old.withOrigin(target.definition().origin())))
+                        .equals(Optional.of(Json.text(target.definition())));
         if (same) {
             steps.run(
                     job,
@@ -185,8 +190,12 @@ public record ProjectDeployJob(ImagePullJob images, RolloutJob rollouts, JobComm
                             "deploy",
                             target.id(),
                             "name %s, unchanged".formatted(target.name()),
-                            changes -> changes.add(
-                                    changes.context().newTransaction().delete(version.row(target.id())))));
+                            changes -> changes.add(changes.context()
+                                    .newTransaction()
+                                    .delete(version.row(target.id()))
+                                    .put(
+                                            previous.orElseThrow().row(target.id()),
+                                            previous.orElseThrow().withDefinition(version.definition())))));
             return "Project '%s' is %s and stays at version %d."
                     .formatted(
                             target.name(),

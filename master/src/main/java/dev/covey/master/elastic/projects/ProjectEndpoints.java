@@ -1,7 +1,5 @@
 package dev.covey.master.elastic.projects;
 
-import dev.covey.compose.ComposeBuild;
-import dev.covey.compose.PastedProject;
 import dev.covey.master.cluster.ApiBuilder;
 import dev.covey.master.guests.backups.RepositoryArchives;
 import dev.covey.master.platform.api.AccessLevel;
@@ -35,6 +33,7 @@ import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.access.TokenScope;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ProjectDefinition;
+import dev.covey.model.elastic.ProjectOrigin;
 import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.blob.BlobStore;
@@ -65,7 +64,7 @@ public record ProjectEndpoints(
      *
      * @param definition The whole desired state, as the command line derives it from Compose files.
      * @param compose A Compose file that needs no other files.
-     * @param variables The text of that file's .env.
+     * @param variables The text of that file's .env. A name without a value keeps the value of the last deploy.
      * @param source Where the files are, such as a host and a directory. A deploy from another source than the last one
      *     needs takeOver.
      * @param takeOver Agrees to the takeovers that the plan lists. It confirms no loss of data.
@@ -121,6 +120,7 @@ public record ProjectEndpoints(
                 .flatMap(List::stream)
                 .toList();
         api.add(own);
+        api.add(new DeployedFiles(executor.reader(), seals).endpoint(ONE));
         api.add(write(
                 RequestMethod.DELETE,
                 ONE,
@@ -277,22 +277,20 @@ public record ProjectEndpoints(
                 "definition",
                 "or compose is required, not both.");
         FieldChecks.require(!body.source().isEmpty(), "source", "cannot be empty.");
-        ProjectDefinition definition = body.definition().orElseGet(() -> {
-            var pasted = new PastedProject(
-                            body.compose().orElseThrow(), body.variables().orElse(""))
-                    .translate(name);
-            FieldChecks.require(
-                    pasted.errors().isEmpty(), "compose", "has mistakes. " + String.join("\n", pasted.errors()));
-            FieldChecks.require(
-                    pasted.builds().values().stream().allMatch(ComposeBuild::pullsFirst),
-                    "compose",
-                    "needs a build, which only 'covey project deploy' can run.");
-            warnings.addAll(pasted.warnings());
-            return pasted.definition();
-        });
+        ProjectDefinition definition = body.definition()
+                .orElseGet(() -> new DeployedFiles(executor.reader(), seals)
+                        .translate(
+                                name,
+                                body.compose().orElseThrow(),
+                                body.variables().orElse(""),
+                                warnings));
         return new StartProjectDeploy(
                 ids.id(),
-                context -> StartProjectDeploy.deploying(name, body.source(), definition, context),
+                context -> StartProjectDeploy.deploying(
+                        name,
+                        body.source(),
+                        definition.withOrigin(definition.origin().flatMap(ProjectOrigin::ifSmall)),
+                        context),
                 body.takeOver().orElse(false),
                 seals);
     }

@@ -259,7 +259,8 @@ public record ProjectRestoreJob(BackupServices services, ProjectDeployJob deploy
                                     false,
                                     volume.seed(),
                                     volume.settings().deepCopy().retain("bytes")))
-                            .toList());
+                            .toList(),
+                    bundle.definition().origin());
         }
 
         private ObjectNode withFreePorts(ServiceDefinition service) {

@@ -106,7 +106,7 @@ final class ProjectFixture implements AutoCloseable {
 
     /** Translates a Compose file that needs no other files. */
     static ProjectDefinition definition(String yaml) {
-        var project = new PastedProject(yaml, "").translate("any");
+        var project = new PastedProject(yaml, "", Map.of()).translate("any");
         assertThat(project.errors()).isEmpty();
         return project.definition();
     }
