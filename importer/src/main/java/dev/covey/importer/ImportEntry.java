@@ -35,7 +35,7 @@ final class ImportEntry {
             if (result.at("/problem/code").asString("").equals("port_taken")) {
                 notes.add(ImportNote.dropped(
                         "Cached server lines need this port. Move the inbound that holds it with 'covey inbound update NAME --port N'."
-                                + " If Covey itself holds it, use a worker with another --port-base."));
+                                + " If Covey itself holds it, use a worker with other ports (--port-base)."));
             }
         } else if (result.path("outcome").asString("").equals("unchanged")) {
             outcome = ImportOutcome.UNCHANGED;

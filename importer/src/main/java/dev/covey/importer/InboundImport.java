@@ -143,12 +143,15 @@ final class InboundImport {
                             .filter(_ -> !options.inbounds().contains(inbound.name())
                                     && copiesOf(routes.idOf(inbound)).isEmpty())
                             .map(
-                                    "It would pass strangers on to %s, which is not on the internet. If that is your web server, name it with --inbound."
+                                    "It would pass strangers on to %s, which is not on the internet. If that is your web server, choose this inbound explicitly (--inbound)."
                                             ::formatted));
             if (obstacle.isPresent()) {
                 skip(inbound, translator, obstacle.get());
             } else if (staysDeleted(inbound, routes)) {
-                skip(inbound, translator, "It was deleted in Covey, and stays deleted unless --inbound names it.");
+                skip(
+                        inbound,
+                        translator,
+                        "It was deleted in Covey, and stays deleted unless you choose it explicitly (--inbound).");
                 targets.put(inbound.id(), new Target(routes.of(inbound), translator.stack(), List.of()));
             } else {
                 String route = routes.of(inbound);
@@ -261,7 +264,7 @@ final class InboundImport {
             String sentence = switch (placed.lead()) {
                 case HERE -> "Server lines name %1$s, which must lead to the worker '%2$s'.";
                 case UNKNOWN ->
-                    "Nothing shows that %1$s leads to the worker '%2$s', but its new server lines work only there. Cached lines work on any worker. To choose another, use --node NODE=%1$s.";
+                    "Nothing shows that %1$s leads to the worker '%2$s', but its new server lines work only there. Cached lines work on any worker. You can choose another worker (--node NODE=%1$s).";
                 case ELSEWHERE ->
                     "%1$s is another worker, so the new server lines of '%2$s' name that worker's own address.";
             };

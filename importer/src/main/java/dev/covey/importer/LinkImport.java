@@ -47,7 +47,7 @@ final class LinkImport {
         if (old.isPresent() && !label(old.get(), ID_LABEL).equals(data.installation())) {
             throw new CliException(
                     ExitCode.CONFLICT,
-                    "The panel '%s' came from another installation. Give this one its own --name. Nothing was changed."
+                    "The panel '%s' came from another installation. Give this one its own name (--name). Nothing was changed."
                             .formatted(options.name()));
         }
     }

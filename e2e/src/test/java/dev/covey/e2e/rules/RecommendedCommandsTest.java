@@ -66,6 +66,23 @@ final class RecommendedCommandsTest {
         assertThat(commands).as("commands found").hasSizeGreaterThan(500);
     }
 
+    /** The console shows these messages too, and removes what is in parentheses. */
+    @Test
+    void theMastersMessagesNameOptionsOnlyInParentheses() {
+        RuleViolations violations = new RuleViolations(
+                "option-in-message",
+                "the console has no options: say it in words, and add the option as in '... (--force).'");
+        Pattern quoted = Pattern.compile("'[a-z][^']* [^']*'|covey [a-z].*| \\(--[^()]*\\)");
+        Pattern sentenceWithOption = Pattern.compile("(?s).*\\b(?:with|use|add|Use|or|unless|of|than) --[a-z].*");
+        ParsedSources.MAIN.texts.stream()
+                .filter(text -> text.file().toString().matches("(master|model|importer|compose)/.*"))
+                .filter(text -> sentenceWithOption
+                        .matcher(quoted.matcher(text.value()).replaceAll(""))
+                        .matches())
+                .forEach(text -> violations.add(text.file().toString(), text.value()));
+        violations.assertNone();
+    }
+
     @Test
     void wrongSubcommandsOptionsAndValuesAreFound() {
         String text = """

@@ -68,7 +68,7 @@ public final class PanelFiles {
     public List<ImportNote> notes() {
         return withheld.stream()
                 .map(name -> ImportNote.dropped(
-                        "The panel names %s, which was not read. If it is the panel's own, put it beside the database or allow it with --read."
+                        "The panel names %s, which was not read. If it is the panel's own, supply it together with the database (--read)."
                                 .formatted(DisplayNames.abbreviated(name, 200))))
                 .toList();
     }
@@ -123,7 +123,7 @@ public final class PanelFiles {
                 .or(() -> named(panelPath))
                 .orElseThrow(
                         () -> SourceErrors.unusable(
-                                "The panel's Xray configuration is missing. Put xray_config.json beside the database, or name it with --xray-config."));
+                                "The panel's Xray configuration is missing. Supply xray_config.json together with the database (--xray-config)."));
         try {
             return new PanelXrayConfig(Json.readCommented(Json.utf8(text)));
         } catch (ProblemException e) {

@@ -32,7 +32,7 @@ final class PanelVersions {
         Optional<String> unknown = Stream.concat(alembic, prisma).findFirst();
         if (unknown.isPresent()) {
             throw SourceErrors.unknownVersion(
-                    "its migration '%s' is newer, or from a fork. To read it anyway, add --any-version and check the plan"
+                    "its migration '%s' is newer, or from a fork. To read it anyway, allow any version (--any-version) and check the plan"
                             .formatted(DisplayNames.abbreviated(unknown.get(), 40)));
         }
     }

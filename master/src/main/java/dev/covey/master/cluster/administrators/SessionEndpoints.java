@@ -14,6 +14,7 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.FlattenedFields;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
@@ -144,6 +145,7 @@ public final class SessionEndpoints {
         String old = body.old();
         String chosen = body.newPassword();
         logins.check(call.request(), admin.name(), old);
+        FieldChecks.require(!chosen.equals(old), "new", "must differ from the present password.");
         String cookie = SessionCookies.value(call.request()).orElseThrow();
         String hash = logins.hash(chosen);
         var result = executor.execute(

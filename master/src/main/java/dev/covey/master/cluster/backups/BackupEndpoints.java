@@ -15,16 +15,20 @@ import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.Destination;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.cluster.BackupSchedule;
 import dev.covey.model.cluster.ClusterSpec;
 import dev.covey.runtime.ids.IdGenerator;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** REST endpoints for listing, scheduling and starting backups. */
 public final class BackupEndpoints {
@@ -146,7 +150,15 @@ public final class BackupEndpoints {
     private static void addMountPoint(String field, String to, Map<String, String> mounts) {
         BackupSchedule.checkDestination(field, to);
         if (to.startsWith("/")) {
-            MountTable.read().ownMountPoint(Path.of(to)).ifPresent(point -> mounts.put(to, point));
+            MountTable table = MountTable.read();
+            FieldChecks.require(
+                    table.takesFiles(Path.of(to)), field, "is in a file system that Covey cannot write to.");
+            FieldChecks.require(
+                    Stream.iterate(Path.of(to), Objects::nonNull, Path::getParent)
+                            .noneMatch(Files::isRegularFile),
+                    field,
+                    "is a file or lies in one. It must be a directory.");
+            table.ownMountPoint(Path.of(to)).ifPresent(point -> mounts.put(to, point));
         }
     }
 

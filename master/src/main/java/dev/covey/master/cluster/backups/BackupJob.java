@@ -3,7 +3,6 @@ package dev.covey.master.cluster.backups;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.master.platform.outbound.OutboundException;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -16,8 +15,10 @@ import dev.covey.pki.RandomSource;
 import dev.covey.runtime.resource.Resources;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.LocalDate;
@@ -28,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
@@ -333,13 +335,11 @@ public final class BackupJob implements OperationJob {
 
     /** Returns a readable description of an I/O error. */
     static String reason(IOException e) {
-        if (e instanceof NoSuchFileException || e instanceof AccessDeniedException) {
-            return e.getMessage()
-                    + (e instanceof NoSuchFileException
-                            ? " does not exist and cannot be created"
-                            : " may not be accessed");
-        }
-        boolean plain = e.getClass() == IOException.class || e instanceof OutboundException;
-        return (plain ? "" : e.getClass().getSimpleName() + " ") + e.getMessage();
+        return switch (e) {
+            case NoSuchFileException _ -> e.getMessage() + " does not exist and cannot be created";
+            case AccessDeniedException _ -> e.getMessage() + " may not be accessed";
+            case NotDirectoryException _, FileAlreadyExistsException _ -> e.getMessage() + " is not a directory";
+            default -> Objects.requireNonNullElse(e.getMessage(), "it does not answer");
+        };
     }
 }

@@ -27,7 +27,9 @@ record MountTable(List<String> mounted, List<String> configured) {
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
 
-    private record Mount(String device, Path point) {}
+    private static final Pattern WITHOUT_FILES = Pattern.compile(" - (proc|sysfs|devpts|cgroup2?) ");
+
+    private record Mount(String device, Path point, boolean takesFiles) {}
 
     static MountTable read() {
         return new MountTable(lines("/proc/self/mountinfo"), lines("/etc/fstab"));
@@ -51,11 +53,26 @@ record MountTable(List<String> mounted, List<String> configured) {
     /** Returns the mounts that contain a directory, the innermost last. */
     private List<Mount> around(Path directory) {
         return mounted.stream()
-                .map(line -> line.split(" ", -1))
-                .map(fields -> new Mount(fields[2], path(fields[4])))
+                .map(MountTable::mount)
                 .filter(mount -> directory.startsWith(mount.point()))
                 .sorted(Comparator.comparingInt(mount -> mount.point().getNameCount()))
                 .toList();
+    }
+
+    private static Mount mount(String line) {
+        String[] fields = line.split(" ", -1);
+        // A disk may yet be mounted below a root that is read-only.
+        boolean readOnly = fields[5].matches("ro(,.*)?") && !fields[4].equals("/");
+        return new Mount(
+                fields[2],
+                path(fields[4]),
+                !readOnly && !WITHOUT_FILES.matcher(line).find());
+    }
+
+    /** Returns whether files can be created in the file system of a directory. */
+    boolean takesFiles(Path directory) {
+        List<Mount> mounts = around(directory.normalize());
+        return mounts.isEmpty() || mounts.getLast().takesFiles();
     }
 
     /** Returns where the file system of a directory is mounted, unless that is one of the system's own. */

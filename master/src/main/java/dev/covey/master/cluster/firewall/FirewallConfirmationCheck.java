@@ -24,7 +24,7 @@ record FirewallConfirmationCheck(
             return conflict(
                     "unfiltered_connection",
                     "This connection does not pass through the firewall, so it proves nothing."
-                            + " Confirm from a new SSH login or from another machine, or use --force.");
+                            + " Confirm from a new SSH login or from another machine, or keep the rules anyway (--force).");
         }
         return Stream.concat(
                         nodes.stream().filter(FirewallInspector::isOnline).map(this::checkNode),
@@ -43,7 +43,7 @@ record FirewallConfirmationCheck(
                 ? Optional.empty()
                 : conflict(
                         "trial_not_running",
-                        "Node '%s' does not report the new rules. See 'covey firewall status', then try again or use --force."
+                        "Node '%s' does not report the new rules. See 'covey firewall status', then try again or keep the rules anyway (--force)."
                                 .formatted(node.name()));
     }
 
@@ -53,7 +53,7 @@ record FirewallConfirmationCheck(
             return conflict(
                     "unfiltered_connection",
                     "The node that you are connected to does not enforce the new rules. Confirm"
-                            + " through another master, or use --force.");
+                            + " through another master, or keep the rules anyway (--force).");
         }
         if (session.openedAt() - reply.trialLoadedBy() > 0) {
             return Optional.empty();

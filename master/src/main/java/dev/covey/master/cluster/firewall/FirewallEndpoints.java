@@ -128,8 +128,14 @@ public final class FirewallEndpoints {
         var body = call.body(ApplyFirewallRequest.class);
         ReadResult read = executor.reading(call);
         var snapshot = FirewallSnapshot.read(read.resources(), time.instant(), sources);
-        return read.mark(ApiResponse.json(
-                new FirewallProposal(snapshot, "", body.text(), "", sessions(call, body.ssh())).plan()));
+        return read.mark(ApiResponse.json(new FirewallProposal(
+                        snapshot,
+                        "",
+                        body.text(),
+                        "",
+                        sessions(call, body.ssh()),
+                        TunnelledCaller.of(call, snapshot.inventory(), self))
+                .plan()));
     }
 
     private ApiResponse apply(ApiCall call) {
@@ -142,7 +148,13 @@ public final class FirewallEndpoints {
                 call,
                 "apply",
                 "applied",
-                snapshot -> new FirewallProposal(snapshot, id, body.text(), author, sessions)
+                snapshot -> new FirewallProposal(
+                                snapshot,
+                                id,
+                                body.text(),
+                                author,
+                                sessions,
+                                TunnelledCaller.of(call, snapshot.inventory(), self))
                         .apply(body.baseVersion(), timeout, body.force().orElse(false)));
     }
 

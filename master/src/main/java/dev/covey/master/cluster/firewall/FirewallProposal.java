@@ -43,7 +43,12 @@ final class FirewallProposal {
             List<String> targets, String direction, String ports, String before, String after, boolean changed) {}
 
     FirewallProposal(
-            FirewallSnapshot snapshot, String id, String text, String author, List<AdministratorSession> sessions) {
+            FirewallSnapshot snapshot,
+            String id,
+            String text,
+            String author,
+            List<AdministratorSession> sessions,
+            Optional<TunnelledCaller> tunnelled) {
         this.snapshot = snapshot;
         config = FirewallConfig.parse(text);
         // An empty or partial file must not turn the firewall off.
@@ -61,6 +66,7 @@ final class FirewallProposal {
         if (config.isEnabled()) {
             FirewallEvaluator rules = new FirewallEvaluator(snapshot.inventory(), compiler);
             sessions.forEach(session -> session.lockout(rules).ifPresent(blockers::add));
+            tunnelled.flatMap(caller -> caller.lockout(snapshot, version)).ifPresent(blockers::add);
             blockers.addAll(compiler.ineffective());
         }
     }
@@ -116,7 +122,7 @@ final class FirewallProposal {
             throw conflict("change_pending", "Another firewall change is pending. Confirm it or roll it back first.");
         }
         if (!force && !blockers.isEmpty()) {
-            throw conflict("firewall_unsafe", blockers.getFirst() + " Use --force to apply the rules anyway.");
+            throw conflict("firewall_unsafe", blockers.getFirst() + " You can apply the rules anyway (--force).");
         }
         // Refuses rules that are too large for some node.
         snapshot.resources().view().ids(CoreKinds.NODE).forEach(compiler::compile);

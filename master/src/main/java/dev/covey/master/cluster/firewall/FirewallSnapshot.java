@@ -91,6 +91,11 @@ public record FirewallSnapshot(StoredFirewall stored, FirewallInventory inventor
      * @param like an address of the family to ask about
      */
     public boolean closesHttpsPort(String node, InetAddress like) {
+        return closesHttpsPort(stored.inForce(now), node, like);
+    }
+
+    /** The same for a version that need not be in force. */
+    boolean closesHttpsPort(StoredFirewall.Version version, String node, InetAddress like) {
         // Addresses for benchmarks (RFC 2544, RFC 5180), which stand for any outside client.
         InetAddress stranger = InetAddress.ofLiteral(like instanceof Inet4Address ? "198.18.0.1" : "2001:2::1");
         InetAddress server = inventory.addressesOf(node).stream()
@@ -100,7 +105,7 @@ public record FirewallSnapshot(StoredFirewall stored, FirewallInventory inventor
                 .orElse(like);
         try {
             int port = resources().require(CoreKinds.NODE, node).spec().ports().https();
-            return new FirewallEvaluator(inventory, permanent(stored.inForce(now)))
+            return new FirewallEvaluator(inventory, permanent(version))
                     .incoming(node, AdministratorSession.tcp(stranger, server, port))
                     .filter(decision -> !decision.accepts())
                     .isPresent();

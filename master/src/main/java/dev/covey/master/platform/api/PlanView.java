@@ -4,10 +4,8 @@ import dev.covey.master.platform.command.CommandPreview;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.model.Copyable;
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import java.util.ArrayList;
@@ -34,8 +32,6 @@ public record PlanView(
         List<String> destroys,
         @OmittedIfEmpty Optional<PlanRefusal> refusal)
         implements PlanViewBuilder.With {
-
-    private static final Set<Kind> BOOKKEEPING = Set.of(CoreKinds.AUDIT, CoreKinds.EVENT, CoreKinds.SESSION);
 
     /** The fields that differ between two views without having been changed. */
     private static final Set<String> VOLATILE = Set.of("generation", "revision", "live");
@@ -93,7 +89,7 @@ public record PlanView(
         List<PlannedUpdate> updates = new ArrayList<>();
         List<PlannedResource> removes = new ArrayList<>();
         for (Key key : preview.resources()) {
-            if (BOOKKEEPING.contains(key.kind())) {
+            if (CommandPreview.BOOKKEEPING.contains(key.kind())) {
                 continue;
             }
             Optional<JsonNode> before = view(preview.before(), key, live);

@@ -1,7 +1,9 @@
 package dev.covey.master.platform.command;
 
 import dev.covey.model.Key;
+import dev.covey.model.Kind;
 import dev.covey.model.catalog.KindCatalog;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.KeySpaceView;
@@ -10,17 +12,21 @@ import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The outcome of a command that was planned and checked, but not committed.
  *
  * @param after a copy of the store with the command applied, which nobody else sees
  * @param resources the resources whose specifications the command writes or deletes
- * @param effects the consequences that the command names, and its audit line if it changes other rows
+ * @param effects the consequences that the command names, or its audit line if nothing else shows what it changes
  * @param destroys sentences about the data that it destroys
  */
 public record CommandPreview(
         Resources before, Resources after, List<Key> resources, List<String> effects, List<String> destroys) {
+
+    /** The kinds whose resources record a change, and are not part of it. */
+    public static final Set<Kind> BOOKKEEPING = Set.of(CoreKinds.AUDIT, CoreKinds.EVENT, CoreKinds.SESSION);
 
     /** Plans a command and applies it to a copy. Throws the refusals that a real run would. */
     public static CommandPreview of(Command command, CommandContext context) {
@@ -32,7 +38,12 @@ public record CommandPreview(
                 new KeySpaceView(view.keys().apply(PreparedTransaction.writes(view.keys(), changes))),
                 new ResourceCache());
         List<String> effects = new ArrayList<>();
-        if (!changes.isEmpty()) {
+        List<Key> resources = changes.stream()
+                .flatMap(change -> KindCatalog.keyOfSpecRow(change.key()).stream())
+                .toList();
+        if (!changes.isEmpty()
+                && plan.effects().isEmpty()
+                && resources.stream().allMatch(key -> BOOKKEEPING.contains(key.kind()))) {
             effects.add(command.action() + (plan.detail().isEmpty() ? "" : ": " + plan.detail()));
         }
         effects.addAll(plan.effects());
@@ -42,9 +53,7 @@ public record CommandPreview(
         return new CommandPreview(
                 context.resources(),
                 after,
-                changes.stream()
-                        .flatMap(change -> KindCatalog.keyOfSpecRow(change.key()).stream())
-                        .toList(),
+                resources,
                 effects,
                 context.dataLoss().losses(context.resources(), changes));
     }

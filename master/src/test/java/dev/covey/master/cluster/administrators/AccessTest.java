@@ -205,6 +205,8 @@ final class AccessTest {
         assertThat(ben.post("/v1/session:password", change.formatted(old, "short"))
                         .status())
                 .isEqualTo(400);
+        assertThat(ben.post("/v1/session:password", change.formatted(old, old)).text())
+                .contains("must differ");
         TestApiClient.Answer changed = ben.post("/v1/session:password", change.formatted(old, "a long new password"));
         assertThat(changed.status()).isEqualTo(200);
         assertThat(ben.get(USERS).status()).isEqualTo(200);

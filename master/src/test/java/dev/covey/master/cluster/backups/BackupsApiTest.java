@@ -9,6 +9,7 @@ import dev.covey.runtime.resource.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,15 @@ final class BackupsApiTest {
     @AfterEach
     void stop() {
         fixture.close();
+    }
+
+    @Test
+    void aDestinationThatCannotHoldFilesIsRefusedAtOnce() throws IOException {
+        for (Path to : List.of(
+                Path.of("/proc/backups"), Files.createFile(disk.resolve("file")).resolve("backups"))) {
+            var answer = root.patch(BACKUPS, "{\"to\":\"%s\",\"passphrase\":\"an iron, often\"}".formatted(to));
+            assertThat(answer.json().path("field").asString()).as(answer.text()).isEqualTo("to");
+        }
     }
 
     @Test

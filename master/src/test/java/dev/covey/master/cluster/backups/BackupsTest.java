@@ -280,7 +280,7 @@ class BackupsTest {
         Files.writeString(place, "a file where the directory should be");
         schedule(24, 7);
         perform();
-        assertThat(record().failure().orElseThrow()).contains(": FileAlreadyExistsException " + place);
+        assertThat(record().failure().orElseThrow()).contains(place + " is not a directory");
         assertThat(disk.resolve("backup.new")).doesNotExist();
         Files.delete(place);
         bench.clock.advance(Duration.ofHours(1));

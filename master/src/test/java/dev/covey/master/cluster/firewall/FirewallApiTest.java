@@ -108,6 +108,21 @@ final class FirewallApiTest {
     }
 
     @Test
+    void aCallerInATunnelIsWarnedOfALockout() {
+        String token = root.post("/v1/tokens", "{\"name\":\"t\",\"role\":\"admin\"}")
+                .json()
+                .path("token")
+                .asString();
+        TestApiClient tunnelled = root.with("Authorization", "Bearer " + token);
+
+        assertThat(tunnelled.put(FIREWALL, body(ON)).text()).contains("firewall_unsafe", "you arrive from 127.0.0.1");
+        assertThat(tunnelled
+                        .post(FIREWALL + ":plan", body(ON + "policy_in: ACCEPT"))
+                        .text())
+                .doesNotContain("locked out");
+    }
+
+    @Test
     void anEditOfAnOutdatedVersionIsRefused() {
         enforce(ON);
         assertThat(root.put(FIREWALL, Json.text(Map.of("text", ON, "baseVersion", "initial")))
