@@ -3,6 +3,19 @@ rule_files: [../../../../../node/src/main/package/share/monitoring/alerts.yaml]
 tests:
   - interval: 1m
     input_series:
+      - series: 'covey_condition{job="covey",instance="a",type="service_down",impact="fault",planned="false",kind="cluster",name="shop"}'
+        values: _x30 1+0x29
+    alert_rule_test:
+      - {alertname: CoveyFault, eval_time: 29m}
+      - alertname: CoveyFault
+        eval_time: 55m
+        exp_alerts:
+          - exp_labels: {job: covey, severity: critical, type: service_down, impact: fault, planned: "false", kind: cluster, name: shop}
+            exp_annotations:
+              summary: "cluster shop has the fault service_down."
+              description: "Run 'covey status' for the cause and the remedy."
+  - interval: 1m
+    input_series:
       - series: 'up{job="covey",instance="a"}'
         values: 1+0x29 0+0x29
     alert_rule_test:

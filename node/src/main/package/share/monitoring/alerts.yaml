@@ -4,6 +4,12 @@
 groups:
   - name: covey-cluster
     rules:
+      - alert: CoveyFault
+        expr: max without (instance) (covey_condition{impact="fault", planned="false"})
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.kind }} {{ $labels.name }} has the fault {{ $labels.type }}."
+          description: "Run 'covey status' for the cause and the remedy."
       - alert: CoveyMasterDown
         expr: up{job=~"covey.*"} == 0
         for: 5m

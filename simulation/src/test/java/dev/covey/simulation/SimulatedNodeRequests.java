@@ -82,7 +82,7 @@ final class SimulatedNodeRequests implements NodeRequestSender {
                 obey(world.machine(node).orElseThrow(), request.getReboot()).ifPresent(call::reply);
                 call.end(List.of());
             }
-            case READ_LOG, TASK_NOT_SET -> call.end(List.of());
+            case READ_LOG, SEARCH_LOGS, TASK_NOT_SET -> call.end(List.of());
             default -> throw new UnsupportedOperationException(request.getTaskCase() + " is not simulated.");
         }
         thread.pause(WORK);

@@ -19,12 +19,14 @@ import dev.covey.master.cluster.firewall.FirewallExpiryController;
 import dev.covey.master.cluster.firewall.rules.FirewallSource;
 import dev.covey.master.cluster.membership.MemberSessions;
 import dev.covey.master.cluster.membership.MembershipController;
+import dev.covey.master.cluster.membership.NodeHealthRule;
 import dev.covey.master.cluster.membership.masters.StandInController;
 import dev.covey.master.cluster.membership.quorum.QuorumChangeEffect;
 import dev.covey.master.cluster.membership.quorum.QuorumController;
 import dev.covey.master.cluster.notifications.EmailSender;
 import dev.covey.master.cluster.notifications.MailEffect;
 import dev.covey.master.cluster.notifications.NotificationController;
+import dev.covey.master.cluster.notifications.NotificationHealthRule;
 import dev.covey.master.cluster.notifications.OutboxController;
 import dev.covey.master.cluster.notifications.SyslogEffect;
 import dev.covey.master.cluster.notifications.SyslogSender;
@@ -32,14 +34,16 @@ import dev.covey.master.cluster.notifications.WebhookEffect;
 import dev.covey.master.cluster.notifications.WebhookSender;
 import dev.covey.master.cluster.operations.OperationsController;
 import dev.covey.master.cluster.operations.PruningController;
-import dev.covey.master.cluster.status.ClusterController;
+import dev.covey.master.cluster.status.HealthController;
 import dev.covey.master.cluster.status.LeaderHealth;
 import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.master.platform.command.SecretUnsealer;
+import dev.covey.master.platform.health.HealthRule;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.platform.operations.OperationEffect;
 import dev.covey.master.platform.operations.OperationScheduler;
 import dev.covey.master.platform.trash.TrashExpiryController;
+import dev.covey.model.cluster.CoreKinds;
 import dev.covey.runtime.clustertime.ClockJump;
 import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.quorum.QuorumView;
@@ -49,11 +53,27 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** What every master runs, whatever its products: membership, certificates, accounts, backups, upgrades and so on. */
 final class ClusterCore implements Product {
     /** Generous, because mail servers that scan content can be slow. */
     private static final Duration MAILED_WITHIN = Duration.ofMinutes(1);
+
+    @Override
+    public Stream<HealthRule> healthRules() {
+        return Stream.concat(
+                Stream.of(NodeHealthRule.RULE, NotificationHealthRule.WEBHOOKS),
+                HealthRule.cannotFail(
+                        CoreKinds.JOIN_STRING,
+                        CoreKinds.OPERATION,
+                        CoreKinds.EVENT,
+                        CoreKinds.ADMIN,
+                        CoreKinds.SESSION,
+                        CoreKinds.TOKEN,
+                        CoreKinds.AUDIT,
+                        CoreKinds.TRASH));
+    }
 
     @Override
     public void addTo(ApiBuilder api) {
@@ -67,7 +87,7 @@ final class ClusterCore implements Product {
         QuorumMembership quorum = context.store().quorum();
         term.add(
                 new MembershipController(term.liveness(), quorum::view),
-                new ClusterController(health(context), context.products().workloads(context.metrics())),
+                new HealthController(context.products().healthRules(health(context)), context.metrics()),
                 new QuorumController(quorum),
                 new FirewallExpiryController(),
                 new OperationsController(context.jobs()),

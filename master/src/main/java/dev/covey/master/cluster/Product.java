@@ -7,17 +7,25 @@ import dev.covey.master.cluster.monitoring.MetricsSource;
 import dev.covey.master.cluster.watch.WatchRule;
 import dev.covey.master.cluster.workloads.ProductWorkloads;
 import dev.covey.master.platform.command.DataLossRule;
+import dev.covey.master.platform.health.HealthRule;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Everything that a product adds to a master. The core calls these methods, and knows no product by name. The default
- * implementation of each method adds nothing. Implementations hold no state, and are thread-safe.
+ * Everything that a product adds to a master. The core calls these methods, and knows no product by name. A default
+ * implementation adds nothing. Implementations hold no state, and are thread-safe.
  */
 public interface Product {
+    /**
+     * Returns the rules of health for all of its kinds, each after those whose findings can explain its own. Called
+     * once in each leader term.
+     */
+    Stream<HealthRule> healthRules();
+
     /** Adds its kinds, endpoints and listeners to the API. Every master calls this once, when it starts. */
     default void addTo(ApiBuilder api) {}
 

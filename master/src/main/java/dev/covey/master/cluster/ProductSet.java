@@ -4,10 +4,13 @@ import dev.covey.master.cluster.addresses.ServiceNames;
 import dev.covey.master.cluster.backups.DataBackup;
 import dev.covey.master.cluster.certificates.NodeCertificateIssuer;
 import dev.covey.master.cluster.firewall.rules.FirewallSource;
+import dev.covey.master.cluster.status.ClusterHealthRules;
+import dev.covey.master.cluster.status.LeaderHealth;
 import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.dispatch.DispatchFeatures;
+import dev.covey.master.platform.health.HealthRule;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.master.platform.operations.OperationJob;
@@ -28,6 +31,16 @@ public record ProductSet(List<Product> products) {
     /** Returns the answers of all products to operations on nodes. */
     public NodeWorkloads workloads(ClusterMetrics metrics) {
         return new NodeWorkloads(ask(product -> product.workloads(metrics)));
+    }
+
+    /** Returns the rules of health of the core and all products, for one leader term. */
+    public List<HealthRule> healthRules(LeaderHealth leader) {
+        return Stream.of(
+                        new ClusterCore().healthRules(),
+                        ClusterHealthRules.all(leader),
+                        products.stream().flatMap(Product::healthRules))
+                .flatMap(Function.identity())
+                .toList();
     }
 
     /** Returns what the firewall must know about all products. */

@@ -6,6 +6,7 @@ import dev.covey.master.elastic.domains.DomainView;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.health.StoredCondition;
 import dev.covey.master.platform.metrics.MetricsPage;
 import dev.covey.master.platform.metrics.TrafficTotals;
 import dev.covey.model.NoStatus;
@@ -40,7 +41,8 @@ record ElasticCollector(MetricsPage page, ViewContext views) {
         page.state(
                 "covey_elastic_state",
                 "State of an elastic cluster.",
-                state.status().state(),
+                StoredCondition.applyTo(state.status(), views.resources(), cluster.key())
+                        .state(),
                 name);
         page.add("covey_elastic_desired_instances", "Instances that it should have.", state.size(), name);
         page.add("covey_elastic_healthy_instances", "Its instances that pass their checks.", state.healthy(), name);

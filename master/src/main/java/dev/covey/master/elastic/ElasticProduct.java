@@ -14,6 +14,7 @@ import dev.covey.master.cluster.monitoring.MetricsSource;
 import dev.covey.master.cluster.watch.WatchRule;
 import dev.covey.master.cluster.workloads.ProductWorkloads;
 import dev.covey.master.elastic.balancers.AccessLogEndpoint;
+import dev.covey.master.elastic.balancers.BalancerHealthRule;
 import dev.covey.master.elastic.balancers.BalancerPorts;
 import dev.covey.master.elastic.balancers.ElasticServiceNames;
 import dev.covey.master.elastic.balancers.LoadBalancerAssignments;
@@ -33,8 +34,10 @@ import dev.covey.master.elastic.control.ElasticMetrics;
 import dev.covey.master.elastic.control.ImagePruner;
 import dev.covey.master.elastic.control.MeasuredLoads;
 import dev.covey.master.elastic.control.ProjectVersion;
+import dev.covey.master.elastic.control.ServiceHealthRule;
 import dev.covey.master.elastic.domains.DomainCertificateOrders;
 import dev.covey.master.elastic.domains.DomainEndpoints;
+import dev.covey.master.elastic.domains.DomainHealthRule;
 import dev.covey.master.elastic.domains.DomainOrderTarget;
 import dev.covey.master.elastic.openstack.CloudConnectionMetrics;
 import dev.covey.master.elastic.openstack.CloudEndpoints;
@@ -49,8 +52,10 @@ import dev.covey.master.elastic.projects.ProjectBackupJob;
 import dev.covey.master.elastic.projects.ProjectDeleteJob;
 import dev.covey.master.elastic.projects.ProjectDeployJob;
 import dev.covey.master.elastic.projects.ProjectEndpoints;
+import dev.covey.master.elastic.projects.ProjectHealthRule;
 import dev.covey.master.elastic.projects.ProjectInPlaceJob;
 import dev.covey.master.elastic.projects.ProjectRestoreJob;
+import dev.covey.master.elastic.projects.ServiceLogEndpoints;
 import dev.covey.master.elastic.projects.TrashedProjects;
 import dev.covey.master.elastic.projects.UnsizedVolumeController;
 import dev.covey.master.elastic.settings.ApplicationKind;
@@ -63,10 +68,12 @@ import dev.covey.master.guests.backups.BackupServices;
 import dev.covey.master.guests.backups.BackupSubject;
 import dev.covey.master.guests.images.ImagePullJob;
 import dev.covey.master.guests.images.ImageReceiver;
+import dev.covey.master.guests.logs.LogSearch;
 import dev.covey.master.guests.secrets.SecretConsumer;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.health.HealthRule;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.operations.OperationScheduler;
@@ -76,6 +83,7 @@ import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Elastic clusters as a master runs them: groups of identical instances behind load balancers, on workers or in
@@ -88,6 +96,18 @@ public record ElasticProduct() implements Product {
 
     /** What the guests product must add to scheduled backups. */
     public static final List<BackupSubject.Finder> BACKUP_SUBJECTS = List.of(ProjectBackup::scheduled);
+
+    @Override
+    public Stream<HealthRule> healthRules() {
+        return Stream.concat(
+                Stream.of(
+                        BalancerHealthRule.RULE,
+                        ServiceHealthRule.create(),
+                        DomainHealthRule.RULE,
+                        ProjectHealthRule.RULE),
+                // A fault of a cloud shows in the clusters that run there.
+                HealthRule.cannotFail(ElasticKinds.CLOUD));
+    }
 
     @Override
     public void addTo(ApiBuilder api) {
@@ -103,10 +123,14 @@ public record ElasticProduct() implements Product {
         api.add(new ElasticMetricsEndpoint(executor, api.dependencies().archive()).endpoint());
         api.add(new DomainEndpoints(api.reader(), api.kinds(), seals, api.ids()).endpoints());
         api.add(new CloudEndpoints(executor, api.kinds(), seals, clouds, api.ids()).endpoints());
+        api.add(new ServiceLogEndpoints(new LogSearch(
+                        api.reader(), api.broker(), api.dependencies().machine().time()))
+                .endpoints());
         new ProjectEndpoints(
                         executor, api.broker(), api.dependencies().machine().images(), seals, api.ids())
                 .addTo(api);
         api.trash().add(new TrashedServices(), new TrashedProjects(), ProjectInPlaceJob.restorer());
+
         api.add(LoadBalancerKind.declare());
         api.add(new AccessLogEndpoint(api.reader(), api.broker()).endpoint());
     }

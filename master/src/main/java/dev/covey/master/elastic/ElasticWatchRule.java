@@ -10,6 +10,7 @@ import dev.covey.master.guests.groups.JobRun;
 import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.master.guests.groups.ObservedStack;
 import dev.covey.master.guests.secrets.SecretBindings;
+import dev.covey.master.platform.health.StoredCondition;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
@@ -82,6 +83,9 @@ record ElasticWatchRule() implements WatchRule {
     private static Optional<String> clusterOf(WatchedChange change) {
         Resources resources = change.resources();
         return change.idBelow(ElasticState.PREFIX)
+                .or(() -> StoredCondition.subjectOf(change.change().key())
+                        .filter(key -> key.kind() == CoreKinds.CLUSTER)
+                        .map(Key::id))
                 .or(() -> change.idBelow(ObservedStack.PREFIX))
                 .or(() -> change.idBelow(ClusterVersion.PREFIX)
                         .or(() -> change.idBelow(JobRun.PREFIX))

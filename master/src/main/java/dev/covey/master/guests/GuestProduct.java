@@ -22,6 +22,7 @@ import dev.covey.master.guests.backups.LostDataJob;
 import dev.covey.master.guests.backups.LostDataRestores;
 import dev.covey.master.guests.backups.RepositoryDataLoss;
 import dev.covey.master.guests.backups.RepositoryEndpoints;
+import dev.covey.master.guests.backups.RepositoryHealthRule;
 import dev.covey.master.guests.backups.RepositoryJob;
 import dev.covey.master.guests.backups.ScheduledRepositoryJobs;
 import dev.covey.master.guests.backups.UndoRestoreJob;
@@ -38,12 +39,14 @@ import dev.covey.master.guests.instances.InstanceDataLoss;
 import dev.covey.master.guests.instances.InstanceKind;
 import dev.covey.master.guests.instances.KeypairKind;
 import dev.covey.master.guests.instances.ProtectionController;
+import dev.covey.master.guests.instances.status.InstanceHealthRule;
 import dev.covey.master.guests.instances.status.InstancesController;
 import dev.covey.master.guests.instances.status.OwnDiskReports;
 import dev.covey.master.guests.instances.status.SingletonLeaseGranter;
 import dev.covey.master.guests.instances.status.StandInLeaseEndpoint;
 import dev.covey.master.guests.instances.tasks.InstanceConsoleEndpoints;
 import dev.covey.master.guests.instances.tasks.SnapshotJob;
+import dev.covey.master.guests.logs.LogSearch;
 import dev.covey.master.guests.migration.DrainMigrationController;
 import dev.covey.master.guests.migration.EvacuationBarrier;
 import dev.covey.master.guests.migration.MigrationArbiter;
@@ -57,6 +60,7 @@ import dev.covey.master.guests.networks.SegmentAssignments;
 import dev.covey.master.guests.networks.SegmentView;
 import dev.covey.master.guests.placement.VolumeContactController;
 import dev.covey.master.guests.placement.VolumeGrowthController;
+import dev.covey.master.guests.placement.VolumeHealthRule;
 import dev.covey.master.guests.secrets.SecretConsumer;
 import dev.covey.master.guests.secrets.SecretKind;
 import dev.covey.master.guests.trash.InstanceRestorer;
@@ -77,6 +81,7 @@ import dev.covey.master.guests.volumes.VolumeJob;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.health.HealthRule;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.OperationJob;
@@ -101,6 +106,25 @@ import java.util.stream.Stream;
 public record GuestProduct(List<SecretConsumer> secretConsumers, List<BackupSubject.Finder> backupSubjects)
         implements Product {
     @Override
+    public Stream<HealthRule> healthRules() {
+        return Stream.concat(
+                Stream.of(
+                        VolumeHealthRule.RULE,
+                        InstanceHealthRule.create(),
+                        RepositoryHealthRule.REPOSITORIES,
+                        RepositoryHealthRule.COVERAGE),
+                // A fault of a pool or a network shows in the volumes, instances and nodes that it affects.
+                HealthRule.cannotFail(
+                        GuestKinds.IMAGE,
+                        GuestKinds.FLAVOR,
+                        GuestKinds.POOL,
+                        GuestKinds.KEYPAIR,
+                        GuestKinds.SECRET,
+                        GuestKinds.NETWORK,
+                        GuestKinds.SEGMENT));
+    }
+
+    @Override
     public void addTo(ApiBuilder api) {
         CommandExecutor executor = api.executor();
         KindEndpoints kinds = api.kinds();
@@ -121,6 +145,7 @@ public record GuestProduct(List<SecretConsumer> secretConsumers, List<BackupSubj
         api.views().add(GuestKinds.SEGMENT, (resource, spec, _) -> SegmentView.of(resource, spec));
         api.add(InstanceKind.declare(seals), InstanceKind.failures(executor));
         api.add(new InstanceConsoleEndpoints(executor, broker, ids).endpoints());
+        api.add(new LogSearch(api.reader(), broker, api.dependencies().machine().time()).instanceEndpoint());
         api.add(new StandInLeaseEndpoint(
                         api.reader(),
                         executor.live(),

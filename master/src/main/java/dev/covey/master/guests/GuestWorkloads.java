@@ -3,10 +3,8 @@ package dev.covey.master.guests;
 import dev.covey.master.cluster.workloads.NamedResources;
 import dev.covey.master.cluster.workloads.ProductWorkloads;
 import dev.covey.master.cluster.workloads.WorkloadKind;
-import dev.covey.master.guests.backups.BackupCoverage;
 import dev.covey.master.guests.backups.RepositoryWorkload;
 import dev.covey.master.guests.instances.InstanceWorkload;
-import dev.covey.master.guests.instances.status.OwnDiskSearch;
 import dev.covey.master.guests.migration.MigrationEndpoints;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
@@ -23,12 +21,10 @@ import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
-import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.guests.storage.VolumeStatus;
 import dev.covey.runtime.resource.Resources;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -168,37 +164,6 @@ record GuestWorkloads() implements ProductWorkloads {
     @Override
     public List<NamedResources> exposedBy(Resources resources, Resource<NodeSpec, NodeStatus> node) {
         return new GuestExposure(resources, node).all();
-    }
-
-    @Override
-    public List<String> warnings(Resources resources) {
-        return new BackupCoverage(resources).warnings();
-    }
-
-    @Override
-    public Optional<String> degradation(Resources resources) {
-        return volumesIn(VolumeStatus.State.BLOCKED, resources)
-                .or(() -> OwnDiskSearch.whyDegraded(resources))
-                .or(() -> volumesIn(VolumeStatus.State.DEGRADED, resources));
-    }
-
-    /** Names a volume in a state that needs an administrator. */
-    private static Optional<String> volumesIn(VolumeStatus.State state, Resources resources) {
-        List<Resource<VolumeSpec, VolumeStatus>> degraded = resources.list(GuestKinds.VOLUME).stream()
-                .filter(volume -> !volume.spec().inTrash())
-                .filter(volume -> volume.status()
-                        .filter(status -> status.state() == state)
-                        .isPresent())
-                .toList();
-        String verb = degraded.size() == 1 ? "is" : "and %d more are".formatted(degraded.size() - 1);
-        return degraded.stream()
-                .findFirst()
-                .map(first -> "Volume '%s' %s %s. %s"
-                        .formatted(
-                                first.name(),
-                                verb,
-                                state.name().toLowerCase(Locale.ROOT),
-                                first.status().orElseThrow().why()));
     }
 
     @Override

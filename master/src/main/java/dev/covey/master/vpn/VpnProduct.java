@@ -13,6 +13,7 @@ import dev.covey.master.cluster.workloads.ProductWorkloads;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.health.HealthRule;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.operations.OperationScheduler;
@@ -27,6 +28,7 @@ import dev.covey.master.vpn.devices.DeviceEndpoints;
 import dev.covey.master.vpn.devices.DeviceRegistry;
 import dev.covey.master.vpn.exits.EndedExits;
 import dev.covey.master.vpn.exits.ExitAssignments;
+import dev.covey.master.vpn.exits.ExitHealthRule;
 import dev.covey.master.vpn.exits.ExitKind;
 import dev.covey.master.vpn.exits.ExitStatusController;
 import dev.covey.master.vpn.history.TrafficCompactor;
@@ -41,8 +43,10 @@ import dev.covey.master.vpn.inbounds.ChainRefresher;
 import dev.covey.master.vpn.inbounds.InboundAssignments;
 import dev.covey.master.vpn.inbounds.InboundCertificateJob;
 import dev.covey.master.vpn.inbounds.InboundCertificateOrders;
+import dev.covey.master.vpn.inbounds.InboundHealthRule;
 import dev.covey.master.vpn.inbounds.InboundKind;
 import dev.covey.master.vpn.inbounds.InboundStatusController;
+import dev.covey.master.vpn.inbounds.NodeQuotaHealthRule;
 import dev.covey.master.vpn.inbounds.SiteProbe;
 import dev.covey.master.vpn.limits.NodeQuotaController;
 import dev.covey.master.vpn.limits.ResellerQuotaController;
@@ -56,6 +60,7 @@ import dev.covey.master.vpn.routes.RoutesController;
 import dev.covey.master.vpn.routes.TopologyEndpoint;
 import dev.covey.master.vpn.split.SplitListController;
 import dev.covey.master.vpn.split.SplitListDownload;
+import dev.covey.master.vpn.split.SplitListHealthRule;
 import dev.covey.master.vpn.split.SplitListKind;
 import dev.covey.master.vpn.subscription.AccountDetailsLoader;
 import dev.covey.master.vpn.subscription.ImportedUrlTable;
@@ -86,6 +91,18 @@ import java.util.stream.Stream;
  * @param importer takes the files of other panels that the console uploads
  */
 public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) implements Product {
+    @Override
+    public Stream<HealthRule> healthRules() {
+        return Stream.concat(
+                Stream.of(
+                        NodeQuotaHealthRule.RULE,
+                        InboundHealthRule.INBOUNDS,
+                        InboundHealthRule.ROUTES,
+                        ExitHealthRule.RULE,
+                        SplitListHealthRule.RULE),
+                HealthRule.cannotFail(VpnKinds.USER, VpnKinds.PLAN, VpnKinds.PANEL));
+    }
+
     @Override
     public void addTo(ApiBuilder api) {
         StoreSealer seals = api.seals();

@@ -1,25 +1,19 @@
 package dev.covey.master.vpn;
 
-import dev.covey.master.cluster.membership.NodeTrafficMonth;
 import dev.covey.master.cluster.workloads.NamedResources;
 import dev.covey.master.cluster.workloads.ProductWorkloads;
 import dev.covey.master.cluster.workloads.WorkloadKind;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.vpn.inbounds.HopWorkload;
 import dev.covey.master.vpn.inbounds.InboundWorkload;
-import dev.covey.model.Key;
 import dev.covey.model.Resource;
-import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodePurpose;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
-import dev.covey.model.vpn.ExitStatus;
 import dev.covey.model.vpn.InboundStatus;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Tells the cluster core how the VPN uses the nodes and the cluster. */
@@ -71,52 +65,6 @@ record VpnWorkloads(ClusterMetrics metrics) implements ProductWorkloads {
                 NamedResources.of(
                         "Imported secrets that it had also work on the other servers of their routes. End them with 'covey user retire-secrets', and replace the certificates of these panels: %s.",
                         resources.stream(VpnKinds.PANEL)));
-    }
-
-    @Override
-    public Set<String> healthInputs() {
-        return Set.of(Key.statusPrefix(VpnKinds.INBOUND));
-    }
-
-    @Override
-    public List<String> warnings(Resources resources) {
-        var down = resources.stream(VpnKinds.EXIT)
-                .filter(exit -> exit.status().orElse(ExitStatus.UNUSED).state() == ExitStatus.State.DOWN);
-        var exhausted = resources.stream(CoreKinds.NODE).filter(node -> isOverQuota(resources, node.id()));
-        var costly = resources.stream(VpnKinds.EXIT)
-                .filter(exit -> Optional.of(exit.spec().settings().inbound())
-                        .filter(id -> !id.isEmpty())
-                        .flatMap(id -> resources.get(VpnKinds.INBOUND, id))
-                        .filter(inbound -> isOverQuota(resources, inbound.spec().node()))
-                        .isPresent());
-        return Stream.of(
-                        new InboundProblems(resources.list(VpnKinds.INBOUND)).warning(),
-                        naming("Exits are down: %s. See 'covey exit list'.", down),
-                        naming(
-                                "Subscriptions leave out the nodes that have used up their traffic quota: %s.",
-                                exhausted),
-                        naming("Exits still lead through a node that has used up its traffic quota: %s.", costly))
-                .flatMap(Optional::stream)
-                .toList();
-    }
-
-    private static boolean isOverQuota(Resources resources, String node) {
-        return NodeTrafficMonth.of(resources.view(), node)
-                .filter(NodeTrafficMonth::exhausted)
-                .isPresent();
-    }
-
-    private static Optional<String> naming(String sentence, Stream<? extends Resource<?, ?>> affected) {
-        List<String> names = affected.map(Resource::name).sorted().toList();
-        return names.stream()
-                .findFirst()
-                .map(first ->
-                        sentence.formatted(names.size() == 1 ? first : first + " and " + (names.size() - 1) + " more"));
-    }
-
-    @Override
-    public Optional<String> degradation(Resources resources) {
-        return new InboundProblems(resources.list(VpnKinds.INBOUND)).degradation();
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.grpc.stub.CallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -18,6 +19,10 @@ public final class FakeRequestWorker implements NodeRequestSender {
 
     /** The replies to a request; nothing for no answer. */
     public volatile Function<NodeRequest, List<NodeReply.Builder>> says = _ -> List.of();
+
+    /** The same for replies that depend on the node that is asked. */
+    public volatile BiFunction<String, NodeRequest, List<NodeReply.Builder>> nodeSays =
+            (_, request) -> says.apply(request);
 
     /** Who answers, if it is not who was asked. */
     public volatile String impostor = "";
@@ -36,7 +41,7 @@ public final class FakeRequestWorker implements NodeRequestSender {
             return;
         }
         asked.add(request);
-        List<NodeReply.Builder> all = says.apply(request);
+        List<NodeReply.Builder> all = nodeSays.apply(node, request);
         if (all.isEmpty()) {
             return;
         }

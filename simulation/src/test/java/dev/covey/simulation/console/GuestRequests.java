@@ -1,26 +1,35 @@
 package dev.covey.simulation.console;
 
 import com.google.protobuf.ByteString;
+import dev.covey.model.Resource;
+import dev.covey.model.guests.GuestKinds;
 import dev.covey.pki.Sha256Digests;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.simulation.ClusterSimulation;
 import dev.covey.simulation.master.JobUnfinishedError;
+import dev.covey.simulation.time.NodeClock;
 import dev.covey.simulation.worker.SimulatedHypervisor;
 import dev.covey.wire.v1.ArchiveReply;
 import dev.covey.wire.v1.ArchiveRequest;
 import dev.covey.wire.v1.Content;
+import dev.covey.wire.v1.LogBatch;
+import dev.covey.wire.v1.LoggedLine;
 import dev.covey.wire.v1.MigrationProgress;
 import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.RepositoryRequest;
+import dev.covey.wire.v1.SearchLogs;
 import dev.covey.wire.v1.StoredBackup;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /**
  * Answers the masters' requests about guests, as workers would. Jobs ask under the simulation's lock, and the API on
@@ -33,6 +42,8 @@ final class GuestRequests {
 
     /** A master reads the file of a pulled image as its configuration. */
     private static final String IMAGE = "{}";
+
+    private static final String LOG_LINE = "\033[32mnginx\033[0m listens on port 80";
 
     private record Saved(String location, StoredBackup backup, ArchiveRequest.InstanceSource source) {}
 
@@ -48,18 +59,18 @@ final class GuestRequests {
         this.time = time;
     }
 
-    List<NodeReply.Builder> answer(NodeRequest request) {
+    List<NodeReply.Builder> answer(String node, NodeRequest request) {
         List<NodeReply.Builder> replies = new ArrayList<>();
         if (request.hasAttachment()) {
             replies.add(NodeReply.newBuilder().setAcknowledged(0));
         }
-        replies.addAll(perform(request));
+        replies.addAll(perform(node, request));
         // A console ends with 1 when another viewer takes it over.
         replies.add(NodeReply.newBuilder().setExitCode(request.hasOpenConsole() ? 1 : 0));
         return replies;
     }
 
-    private List<NodeReply.Builder> perform(NodeRequest request) {
+    private List<NodeReply.Builder> perform(String node, NodeRequest request) {
         // Only a migration is left unfinished, and attached to again.
         if (request.hasMigration() || request.getAttachment().getStarted()) {
             return migrate(request.getAttachment().getKey());
@@ -70,13 +81,42 @@ final class GuestRequests {
             hypervisor.replicate(request.getVolume().getVolume(), time.instant());
         }
         return switch (request.getTaskCase()) {
-            case READ_LOG -> List.of(output("\033[32mnginx\033[0m listens on port 80\n"));
+            case READ_LOG -> List.of(output(LOG_LINE + "\n"));
+            case SEARCH_LOGS -> search(node, request.getSearchLogs());
             case OPEN_CONSOLE -> List.of(output("debian login: "));
             case PULL, SNAPSHOT -> List.of(content(), output(IMAGE));
             case REPOSITORY -> list(request.getRepository());
             case ARCHIVE -> copy(request.getArchive());
             default -> List.of();
         };
+    }
+
+    /** Each instance has written one line. A worker also knows any instance that is deleted. */
+    private List<NodeReply.Builder> search(String node, SearchLogs query) {
+        Resources resources;
+        synchronized (simulation) {
+            resources = simulation.newest();
+        }
+        Stream<String> present = resources.list(GuestKinds.INSTANCE).stream()
+                .filter(each -> each.status()
+                        .filter(status -> status.node().equals(node))
+                        .isPresent())
+                .filter(each -> each.id().equals(query.getInstance())
+                        || each.spec()
+                                .owner()
+                                .filter(owner -> query.getOwnersList().contains(owner.cluster()))
+                                .isPresent())
+                .map(Resource::name);
+        Stream<String> deleted = Stream.of(query.getInstance())
+                .filter(id -> !id.isEmpty() && !resources.exists(GuestKinds.INSTANCE, id));
+        LogBatch.Builder batch = LogBatch.newBuilder().setCaughtUp(true);
+        Stream.concat(present, deleted)
+                .filter(_ -> LOG_LINE.contains(query.getPattern()))
+                .forEach(name -> batch.addLines(LoggedLine.newBuilder()
+                        .setTimeNanos(ChronoUnit.NANOS.between(Instant.EPOCH, NodeClock.BEGINNING))
+                        .setInstance(name)
+                        .setText(LOG_LINE)));
+        return List.of(NodeReply.newBuilder().setLog(batch));
     }
 
     private void restart(String instance) {

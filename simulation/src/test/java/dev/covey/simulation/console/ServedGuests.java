@@ -85,7 +85,7 @@ final class ServedGuests implements AutoCloseable {
             throw new JobUnfinishedError();
         };
         var worker = new FakeRequestWorker();
-        worker.says = new GuestRequests(simulation, hypervisor, clock)::answer;
+        worker.nodeSays = new GuestRequests(simulation, hypervisor, clock)::answer;
         broker = new NodeRequestBroker(
                 worker, tasks, IdGenerator.secure(), store::view, NodeRequestBroker.RECONNECT_TIMEOUT);
         worker.answersTo(broker);

@@ -27,6 +27,7 @@ final class ContainerLoadMeter {
     private final InstanceItem instance;
     private final ControlGroups groups;
     private final ContentionReader contention;
+    private final DistressDetector distress;
     private final int[] queued = new int[SAMPLES];
     private final double[] estimatedPressure = new double[SAMPLES];
     private int next;
@@ -40,6 +41,7 @@ final class ContainerLoadMeter {
         this.instance = instance;
         this.groups = groups;
         this.contention = contention;
+        this.distress = new DistressDetector(container, groups, contention);
     }
 
     /** Samples what the kernel has no counter for. */
@@ -68,10 +70,13 @@ final class ContainerLoadMeter {
         Optional<Counters> now = groups.read(container).map(usage -> new Counters(usage, groups.cpuWait(container)));
         previous = now;
         groupMissing = now.isEmpty();
-        return before.flatMap(from -> now.map(to -> load(from, to, (double) elapsed.toNanos(), stealRatio)));
+        InstanceLoad.Distress found = groupMissing ? InstanceLoad.Distress.NONE : distress.read(elapsed);
+        return before.flatMap(from -> now.map(to -> load(from, to, (double) elapsed.toNanos(), stealRatio)
+                .setDistress(found)
+                .build()));
     }
 
-    private InstanceLoad load(Counters from, Counters to, double nanos, double stealRatio) {
+    private InstanceLoad.Builder load(Counters from, Counters to, double nanos, double stealRatio) {
         double cores = (to.usage().cpuNanos() - from.usage().cpuNanos()) / nanos;
         double used = Math.clamp(cores * 1000 / instance.getCpuMillis(), 0, 1);
         double stalled = stalled(from.waited(), to.waited(), nanos);
@@ -84,8 +89,7 @@ final class ContainerLoadMeter {
                 .setCpuDemand(Math.min(1, used * (1 + stealRatio) / (1 - stalled)))
                 .setCpuStalled(stalled)
                 .setQueuedRequests(standingQueue)
-                .setHasClients(hasClients())
-                .build();
+                .setHasClients(hasClients());
     }
 
     /** The sockets of a virtual machine are not visible, so it always may have clients. */

@@ -401,7 +401,9 @@ public final class InstanceReconciler implements StepLoop.Step {
         List<String> forgotten = unnamed.stream()
                 .filter(each -> !history.wasDeleted(each, incarnation))
                 .toList();
-        report.warnings(source, forgotten.isEmpty() ? List.of() : List.of(orphanWarning(forgotten)));
+        // Until a master has answered, a deletion cannot be told from a restore.
+        report.warnings(
+                source, forgotten.isEmpty() || incarnation == 0 ? List.of() : List.of(orphanWarning(forgotten)));
         forgotten.forEach(unnamed::remove);
         for (String instance : grace.expired(unnamed, now)) {
             if (shutdowns.hasShutDown(instance) && dependencies.marks().tryLock(instance)) {

@@ -62,9 +62,23 @@ public record ContentionReader(Path proc) {
 
     /** Returns whether a thread is running or waiting for a CPU. */
     public boolean isRunnable(String thread) {
+        return state(thread) == 'R';
+    }
+
+    /** Returns the letter of a thread's state, such as D for an uninterruptible wait; X if the thread is gone. */
+    public char state(String thread) {
         String stat = KernelFiles.read(proc.resolve(thread, "task", thread, "stat"));
         // The name before the state may itself contain parentheses.
-        return stat.startsWith(") R", stat.lastIndexOf(')'));
+        int at = stat.lastIndexOf(") ") + 2;
+        return at > 1 && at < stat.length() ? stat.charAt(at) : 'X';
+    }
+
+    /** Returns how often a thread has gone to sleep. */
+    public long contextSwitches(String thread) {
+        return KernelFiles.numberAfter(
+                        KernelFiles.read(proc.resolve(thread, "task", thread, "status")),
+                        "\nvoluntary_ctxt_switches:\t")
+                .orElse(0);
     }
 
     /** Returns how many connections to these ports in a thread's network wait to be accepted. */

@@ -145,6 +145,22 @@ public final class ControlGroups {
                 .sum();
     }
 
+    /** Returns how many of a running container's processes the kernel has killed for lack of memory. */
+    public long oomKills(String container) {
+        return KernelFiles.numberAfter(
+                        memoryFile(container, "memory.events") + memoryFile(container, "memory.oom_control"),
+                        "\noom_kill ")
+                .orElse(0);
+    }
+
+    /** Returns whether the freezer holds all processes of a container. */
+    public boolean isFrozen(String container) {
+        Path freezer = hierarchy("freezer");
+        return Stream.of("freezer.state", "cgroup.events")
+                .flatMap(name -> file(freezer, container, name).lines())
+                .anyMatch(line -> line.equals("FROZEN") || line.equals("frozen 1"));
+    }
+
     /** Returns the name of the systemd scope that owns a running container's group; empty if the engine owns it. */
     public Optional<String> scope(String container) throws IOException {
         return Optional.of(group(hierarchy("memory"), container).getFileName().toString())

@@ -128,8 +128,8 @@ public final class ResourceKeeper {
         if (kept != null && now - since >= OVERDUE.toNanos() && !isBroken()) {
             host.failed(
                     this,
-                    "A check of its rules, routes and limits has not ended in %d s. %s"
-                            .formatted(OVERDUE.toSeconds(), kept.remedy()));
+                    "A check of %s has not ended in %d s. %s"
+                            .formatted(kept.description(), OVERDUE.toSeconds(), kept.remedy()));
         }
     }
 

@@ -5,12 +5,18 @@ import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.model.ProblemException;
 import dev.covey.model.net.CidrBlock;
 import dev.covey.model.net.HostLiterals;
+import dev.covey.model.net.HostPort;
 import dev.covey.model.net.SpecialNetworks;
+import dev.covey.model.vpn.ExitSettings;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.ExitItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
+import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -26,6 +32,7 @@ final class CoreExits {
     static final Duration PROBE_INTERVAL = Duration.ofSeconds(3);
 
     private static final String PREFIX = "exit/";
+    private static final int PROXY_TIMEOUT_MILLIS = 2000;
 
     /** So many probes in a row must agree before an exit goes down, or comes back. */
     private static final int CONFIRMATIONS = 3;
@@ -138,18 +145,37 @@ final class CoreExits {
     /** Starts a probe of each exit, which ends within ten seconds. Returns false if there are none. */
     synchronized boolean probeAll() {
         for (AssignedExit exit : byKey.values()) {
-            String url = exit.item.getProbeUrl();
+            ExitItem item = exit.item;
             exit.via.ifPresent(
-                    via -> tasks.execute(() -> probe(exit, via.outbound().tag(), url)));
+                    via -> tasks.execute(() -> probe(exit, via.outbound().tag(), item)));
         }
         return !byKey.isEmpty();
     }
 
-    private void probe(AssignedExit exit, String tag, String url) {
+    private void probe(AssignedExit exit, String tag, ExitItem item) {
         try {
-            record(exit, core.probeExit(tag, url));
+            record(
+                    exit,
+                    core.probeExit(tag, item.getProbeUrl())
+                            .map(why -> whyNoProxy(item).orElse(why)));
         } catch (DriverException e) {
             // A core that does not answer says nothing about the exit.
+        }
+    }
+
+    /** The core cannot tell a proxy that is down from a probe URL that is. */
+    private static Optional<String> whyNoProxy(ExitItem item) {
+        if (!item.hasProxy()) {
+            return Optional.empty();
+        }
+        HostPort proxy = ExitSettings.proxyServer(item.getProxy().getUrl());
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(proxy.host(), proxy.port()), PROXY_TIMEOUT_MILLIS);
+            return Optional.empty();
+        } catch (ConnectException e) {
+            return Optional.of("Its proxy at %s refuses connections.".formatted(proxy));
+        } catch (IOException e) {
+            return Optional.of("Its proxy at %s cannot be reached.".formatted(proxy));
         }
     }
 

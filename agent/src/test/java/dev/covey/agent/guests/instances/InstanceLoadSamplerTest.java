@@ -7,6 +7,7 @@ import dev.covey.agent.platform.host.ContentionReader;
 import dev.covey.agent.platform.host.ControlGroups;
 import dev.covey.runtime.time.FakeClock;
 import dev.covey.wire.v1.InstanceItem;
+import dev.covey.wire.v1.InstanceLoad;
 import dev.covey.wire.v1.PortItem;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,6 +16,8 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -108,6 +111,36 @@ final class InstanceLoadSamplerTest {
             IntStream.range(0, 8).forEach(_ -> passSecond(sampler));
             assertThat(sampler.read().getFirst().getQueuedRequests()).isZero();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"D, 0, BLOCKED_ON_DISK", "D, 1, NONE", "T, 0, PAUSED", "S, 0, NONE"})
+    void onlyAThreadThatMakesNoProgressForLongHangs(String state, int wakeUps, InstanceLoad.Distress expected)
+            throws IOException {
+        groupOfVersionOne(7);
+        write("7/task/7/stat", "7 (db) " + state + " 1");
+        InstanceLoadSampler sampler = gauge(root, 80);
+        for (int second = 0; second < 40; second++) {
+            write("7/task/7/status", "Name:\tdb\nvoluntary_ctxt_switches:\t" + second * wakeUps);
+            passSecond(sampler);
+            if (second == 20) {
+                assertThat(sampler.read().getFirst().getDistress()).isEqualTo(InstanceLoad.Distress.NONE);
+            }
+        }
+        assertThat(sampler.read().getFirst().getDistress()).isEqualTo(expected);
+    }
+
+    @Test
+    void aKilledChildIsReportedForAMinute() throws IOException {
+        groupOfVersionOne(7);
+        InstanceLoadSampler sampler = gauge(root, 80);
+        List<InstanceLoad.Distress> seen = new ArrayList<>();
+        for (int kills : List.of(3, 4, 4, 4)) {
+            write("memory/c0ffee/memory.oom_control", "under_oom 0\noom_kill " + kills);
+            IntStream.range(0, 25).forEach(_ -> passSecond(sampler));
+            seen.add(sampler.read().getFirst().getDistress());
+        }
+        assertThat(seen).map(Enum::name).containsExactly("NONE", "OUT_OF_MEMORY", "OUT_OF_MEMORY", "NONE");
     }
 
     private void groupOfVersionOne(long thread) throws IOException {

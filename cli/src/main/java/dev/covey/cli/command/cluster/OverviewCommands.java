@@ -23,6 +23,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -42,6 +43,7 @@ final class OverviewCommands {
         } else {
             Api.Cluster cluster = Api.Cluster.of(report.cluster());
             output.lines(facts(cluster, Api.Masters.of(report.masters())));
+            faults(cluster).forEach(fault -> output.lines(lines(fault)));
             cluster.status().warnings().forEach(w -> output.note("Warning: " + CellFormatter.text(w)));
         }
         report.finish(output);
@@ -93,8 +95,33 @@ final class OverviewCommands {
                 .formatted(used, limit, Math.max(0, limit - used), CellFormatter.text(database.limitedBy()));
     }
 
+    /** A worker is not shown the conditions, and without quorum they are out of date. */
+    private static List<Api.HealthCondition> faults(Api.Cluster cluster) {
+        return cluster.conditions().stream()
+                .filter(each -> each.impact().equals("fault")
+                        && cluster.status().state().equals("Degraded"))
+                .toList();
+    }
+
+    private static List<String> lines(Api.HealthCondition fault) {
+        return Stream.of(
+                        List.of("", fact(fault.planned() ? "Planned" : "Fault", CellFormatter.text(fault.message()))),
+                        detail("since", fault.since().replaceFirst("\\.\\d+", "")),
+                        detail("cause", fault.cause()),
+                        detail("remedy", fault.remedy()))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<String> detail(String label, String text) {
+        return text.isEmpty() ? List.of() : List.of(fact("  " + label, CellFormatter.text(text)));
+    }
+
     private static String state(Api.Cluster cluster) {
-        String why = cluster.status().why();
+        String why = faults(cluster).stream()
+                .findFirst()
+                .map(Api.HealthCondition::message)
+                .orElse(cluster.status().why());
         return CellFormatter.text(cluster.status().state() + (why.isEmpty() ? "" : ": " + why));
     }
 

@@ -3,8 +3,6 @@ package dev.covey.master.cluster.addresses;
 import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.cluster.EventSpec;
-import dev.covey.model.cluster.EventSpec.Severity;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.net.DnsName;
@@ -201,13 +199,8 @@ public final class DnsNameController implements Controller {
         return ReconcilePlan.NOTHING.with(publish(key, published));
     }
 
-    /** Records a failure. Consecutive failures with the same reason emit one event. */
     private static ReconcilePlan failed(String key, PublishedName published, String why, ReconcileContext context) {
         TransactionBuilder builder = context.newTransaction().put(key, published.failed(why));
-        if (!published.problem().equals(why)) {
-            String text = "The DNS records of '%s' could not be updated. %s".formatted(published.name(), why);
-            context.event(builder, new EventSpec(Severity.WARNING, "dns_name", "", text));
-        }
         return ReconcilePlan.of(builder, "the DNS update failed").withRequeueAfter(AGAIN);
     }
 

@@ -2,8 +2,6 @@ package dev.covey.master.cluster.addresses;
 
 import dev.covey.model.Key;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.cluster.EventSpec;
-import dev.covey.model.cluster.EventSpec.Severity;
 import dev.covey.model.net.VirtualIp;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
@@ -100,15 +98,9 @@ public final class VirtualIpController implements Controller {
         return held.held() ? ReconcilePlan.NOTHING : write(held.taken(), context, "this machine holds the virtual IP");
     }
 
-    /** Records a failure. Consecutive failures with the same reason emit one event. */
     private static ReconcilePlan failed(HeldAddress held, String why, ReconcileContext context) {
         HeldAddress next = held.failed(why);
         TransactionBuilder builder = context.newTransaction().put(HeldAddress.ROW, next);
-        if (!held.problem().equals(why)) {
-            String address = held.ip().map(VirtualIp::address).orElse("");
-            String text = "The active master does not hold %s. %s".formatted(address, why);
-            context.event(builder, new EventSpec(Severity.WARNING, "virtual_ip", "", text));
-        }
         return ReconcilePlan.of(builder, "the virtual IP is not held").withRequeueAfter(AGAIN);
     }
 

@@ -123,7 +123,7 @@ public final class ZoneServer implements AutoCloseable {
             } catch (IOException e) {
                 throw new ProblemException(new Problem.Conflict(
                         "port_in_use",
-                        "Cannot open port %d of %s for DNS: %s. Choose another one with --dns-port."
+                        "Cannot open port %d of %s for DNS: %s. Start the master with another one (--dns-port)."
                                 .formatted(port, link.interfaceAddress(), e.getMessage())));
             }
         }

@@ -17,9 +17,6 @@ public record CertificateWarnings(List<String> warnings) {
     /** The prefix of all these rows. */
     public static final String PREFIX = "w/certificate/";
 
-    /** The prefix of every warning. */
-    public static final String BEGINNING = "The certificate of ";
-
     private static final int MOST = 20;
 
     /** Copies the list. */

@@ -92,7 +92,7 @@ public final class CertificatesController implements Controller {
 
     private static String warning(String node, Item item) {
         Instant end = item.expiresAt().truncatedTo(ChronoUnit.SECONDS);
-        return CertificateWarnings.BEGINNING
+        return "The certificate of "
                 + switch (item.use()) {
                     case NODE ->
                         "node '%s' has not been renewed and expires at %s. See 'covey events'.".formatted(node, end);

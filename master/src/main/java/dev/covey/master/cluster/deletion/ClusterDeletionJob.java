@@ -110,7 +110,8 @@ public record ClusterDeletionJob(
             if (!force) {
                 throw CommandPreconditions.conflict(
                         "stacks_remain",
-                        left + " The nodes keep running. Delete the cluster again later, or use" + " --force.");
+                        left
+                                + " The nodes keep running. Delete the cluster again later, or go ahead anyway (--force).");
             }
             context.log(left + " Delete them there.");
         }

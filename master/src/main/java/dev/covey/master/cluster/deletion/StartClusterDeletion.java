@@ -70,7 +70,7 @@ record StartClusterDeletion(String id, boolean force, StoreSealer seals) impleme
         if (!force && !names.isEmpty()) {
             throw CommandPreconditions.conflict(
                     "nodes_unreachable",
-                    "These nodes are not Ready and would keep running: %s. Bring them back, or use --force and run 'covey uninstall' on them later."
+                    "These nodes are not Ready and would keep running: %s. Bring them back, or go ahead anyway (--force) and run 'covey uninstall' on them later."
                             .formatted(String.join(", ", names)));
         }
     }

@@ -15,9 +15,8 @@ import dev.covey.wire.v1.StatusReport;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
-/** Writes an event when an alert of a node begins or ends. For one thread. */
+/** Writes an event for each incident that a node reports. Alerts that last are conditions. For one thread. */
 final class AlertEvents {
 
     private static final int EVENTS_PER_HOUR = 6;
@@ -49,17 +48,8 @@ final class AlertEvents {
     }
 
     private void changed(Resource<NodeSpec, NodeStatus> node, List<HostAlert> before, Map<Cause, HostAlert> current) {
-        for (HostAlert alert : before) {
-            boolean worse = alert.cause() == Cause.DISK_LOW && current.containsKey(Cause.DISK_FULL);
-            if (!current.containsKey(alert.cause()) && !worse) {
-                cleared(alert.cause())
-                        .ifPresent(text ->
-                                write(node, Severity.NOTICE, alert.cause().code() + "_cleared", text));
-            }
-        }
         for (HostAlert alert : current.values()) {
-            // The membership controller announces that a node is slow.
-            if (!before.contains(alert) && !alert.cause().slowsNode()) {
+            if (!before.contains(alert) && NodeHealthRule.typeOf(alert.cause()).isEmpty()) {
                 write(
                         node,
                         severity(alert.cause(), node.spec()),
@@ -70,29 +60,10 @@ final class AlertEvents {
     }
 
     private static Severity severity(Cause cause, NodeSpec node) {
-        if (cause == Cause.DEGRADED
-                || cause == Cause.CORE_CRASHED
-                || (cause == Cause.DISK_FULL && node.mayVote())
-                || (cause == Cause.FORGED_ROWS && node.master())) {
+        if (cause == Cause.FORGED_ROWS && node.master()) {
             return Severity.ALARM;
         }
         return cause == Cause.HOST_REPAIRED ? Severity.NOTICE : Severity.WARNING;
-    }
-
-    private static Optional<String> cleared(Cause cause) {
-        return switch (cause) {
-            case DEGRADED -> Optional.of("It is no longer degraded.");
-            case MACHINE_PAUSED,
-                    CORE_RESTARTED,
-                    CORE_CRASHED,
-                    SESSION_FAULT,
-                    CORE_OVERLOADED,
-                    HOST_REPAIRED,
-                    FORGED_ROWS,
-                    CPU_STARVED,
-                    DISK_SLOW -> Optional.empty();
-            case DISK_LOW, DISK_FULL -> Optional.of("The disk has space again.");
-        };
     }
 
     private void write(Resource<?, ?> node, Severity severity, String reason, String text) {

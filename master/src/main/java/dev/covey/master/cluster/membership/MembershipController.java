@@ -41,7 +41,6 @@ public final class MembershipController implements Controller {
     private static final Duration CLOCK_WELL = Duration.ofSeconds(30);
     private static final Duration CLOCK_CHECK_INTERVAL = Duration.ofSeconds(10);
     private static final Duration MEMBER_CHECK_INTERVAL = Duration.ofSeconds(2);
-    private static final String CLOCK_WARNING = "Its clock is ";
 
     private final NodeLiveness liveness;
     private final Supplier<QuorumView> quorum;
@@ -204,10 +203,9 @@ public final class MembershipController implements Controller {
     }
 
     private static String whyLost(NodeCondition condition) {
-        return (condition.restartTimeout().isPresent()
-                        ? "It announced a restart, but has not returned within %d seconds."
-                        : "Its agent has not been heard from for %d seconds.")
-                .formatted(condition.silence().toSeconds());
+        return condition.restartTimeout().isPresent()
+                ? "It announced a restart, but has not returned in time."
+                : "Its agent no longer reports.";
     }
 
     private static String waiting(NodeCondition condition) {
@@ -230,7 +228,7 @@ public final class MembershipController implements Controller {
         }
         String direction = ahead.get().isNegative() ? "behind" : "ahead of";
         return before.filter(b -> b.contains(direction))
-                .or(() -> Optional.of(CLOCK_WARNING
+                .or(() -> Optional.of(ObservedNode.CLOCK_WARNING
                         + shown(ahead.get().abs())
                         + " "
                         + direction
@@ -239,7 +237,7 @@ public final class MembershipController implements Controller {
 
     private static Optional<String> clockWarning(NodeStatus status) {
         return status.warnings().stream()
-                .filter(w -> w.startsWith(CLOCK_WARNING))
+                .filter(w -> w.startsWith(ObservedNode.CLOCK_WARNING))
                 .findFirst();
     }
 
@@ -250,30 +248,16 @@ public final class MembershipController implements Controller {
         return time.toHours() > 0 ? time.toHours() + " h" : time.toSeconds() + " s";
     }
 
+    /** The loss of a node is a condition, which has events of its own. */
     private static void emitEvents(
             ReconcileContext context, TransactionBuilder builder, Resource<NodeSpec, NodeStatus> node, NodeStatus now) {
-        Optional<NodeStatus> before = node.status();
-        boolean changed = before.filter(s -> s.state() == now.state()).isEmpty();
-        boolean slownessChanged = !now.slowness().equals(before.flatMap(NodeStatus::slowness));
         String subject = node.key().toString();
-        if (changed && now.state() == State.LOST) {
-            String text = "Node '%s' is lost. %s".formatted(node.name(), now.why());
-            context.event(builder, new EventSpec(Severity.ALARM, "node_lost", subject, text));
-        } else if (changed && now.state() == State.RESTARTING) {
+        if (state(node) != State.RESTARTING && now.state() == State.RESTARTING) {
             String text = "Node '%s' is restarting. %s".formatted(node.name(), now.why());
             context.event(builder, new EventSpec(Severity.NOTICE, "node_restarting", subject, text));
-        } else if (now.slowness().isPresent() && slownessChanged) {
-            String text = "Node '%s' is slow. %s".formatted(node.name(), now.why());
-            context.event(builder, new EventSpec(Severity.WARNING, "node_slow", subject, text));
-        } else if ((changed || slownessChanged) && now.state() == State.READY) {
+        } else if (state(node) != State.READY && now.state() == State.READY) {
             String text = "Node '%s' is ready.".formatted(node.name());
             context.event(builder, new EventSpec(Severity.NOTICE, "node_ready", subject, text));
-        }
-        Optional<String> warning = clockWarning(now);
-        if (warning.isPresent()
-                && before.flatMap(MembershipController::clockWarning).isEmpty()) {
-            String text = "Node '%s': %s".formatted(node.name(), warning.get());
-            context.event(builder, new EventSpec(Severity.ALARM, "clock_offset", subject, text));
         }
     }
 }

@@ -77,7 +77,7 @@ public record NodeView(
         ObservedNode observed = ObservedNode.of(context.resources().view(), resource.id());
         TrafficQuota quota = spec.trafficQuota().orElse(TrafficQuota.NONE);
         return new NodeView(
-                ResourceHeader.of(resource),
+                ResourceHeader.of(resource, context),
                 spec.roles().stream().sorted().toList(),
                 spec.purposes().stream().sorted().toList(),
                 spec.zone(),

@@ -39,6 +39,9 @@ public record ObservedNode(
     /** The prefix of all these rows. */
     public static final String PREFIX = "o/node/";
 
+    /** The beginning of the warning about a node's clock. */
+    static final String CLOCK_WARNING = "Its clock is ";
+
     /** Nothing reported yet. */
     public static final ObservedNode NONE = new ObservedNode("", List.of(), Optional.empty());
 

@@ -1,6 +1,5 @@
 package dev.covey.master.cluster.membership;
 
-import dev.covey.model.Epoch;
 import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
@@ -20,7 +19,6 @@ public record RivalIncarnation(long incarnation, String node, Instant seenAt) {
     /** Followed by this cluster's incarnation, so that a new one starts without the warning. */
     static final String PREFIX = "o/rival/";
 
-    private static final String WARNING = "This cluster also runs elsewhere";
     private static final Duration REFRESH = Duration.ofSeconds(15);
     private static final Duration LIFE = Duration.ofSeconds(90);
 
@@ -31,21 +29,9 @@ public record RivalIncarnation(long incarnation, String node, Instant seenAt) {
                 : Optional.of(new RowMutation.Put(PREFIX + view.incarnation(), this));
     }
 
-    /** Returns the cluster's warning while a rival keeps being seen. */
-    public static Optional<String> warning(StoreView view, Instant now) {
-        return seenAfter(view, now.minus(LIFE))
-                .map(rival ->
-                        "%s: this is epoch %s, but '%s' is in epoch %s. Stop the masters of the one that you do not want, then run 'covey reconnect HOST' on its workers."
-                                .formatted(
-                                        WARNING,
-                                        Epoch.name(view.incarnation()),
-                                        rival.node(),
-                                        Epoch.name(rival.incarnation())));
-    }
-
-    /** Returns whether a warning of the cluster is this one. */
-    public static boolean isWarning(String warning) {
-        return warning.startsWith(WARNING);
+    /** Returns the rival while it keeps being seen. */
+    public static Optional<RivalIncarnation> current(StoreView view, Instant now) {
+        return seenAfter(view, now.minus(LIFE));
     }
 
     private static Optional<RivalIncarnation> seenAfter(StoreView view, Instant since) {

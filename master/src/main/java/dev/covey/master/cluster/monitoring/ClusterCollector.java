@@ -10,12 +10,14 @@ import dev.covey.master.cluster.fleet.LinkOfClusterView;
 import dev.covey.master.cluster.fleet.LinkedClusterCache;
 import dev.covey.master.cluster.notifications.NotificationController;
 import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.health.StoredCondition;
 import dev.covey.master.platform.metrics.MetricsPage;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Kind;
 import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.HealthCondition;
 import dev.covey.model.cluster.OperationStatus;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.quorum.FaultTolerance;
@@ -35,6 +37,7 @@ public record ClusterCollector(MetricsPage page, ViewContext views, LinkedCluste
     void collect() {
         Resources resources = views.resources();
         resources.ownCluster().flatMap(cluster -> cluster.status()).ifPresent(this::status);
+        StoredCondition.all(resources).forEach(this::condition);
         quorum(views.quorum().view().tolerance(_ -> ""));
         settings(resources);
         certificates(resources);
@@ -58,6 +61,23 @@ public record ClusterCollector(MetricsPage page, ViewContext views, LinkedCluste
                 "covey_cluster_warnings",
                 "Warnings in the cluster's status.",
                 status.warnings().size());
+    }
+
+    private void condition(HealthCondition condition) {
+        page.add(
+                "covey_condition",
+                "What is wrong now.",
+                1,
+                "type",
+                condition.type(),
+                "impact",
+                EnumNames.of(condition.impact()),
+                "planned",
+                String.valueOf(condition.planned()),
+                "kind",
+                condition.subject().split("/", 2)[0],
+                "name",
+                condition.name());
     }
 
     private void quorum(FaultTolerance votes) {

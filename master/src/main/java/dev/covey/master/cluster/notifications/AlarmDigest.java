@@ -1,6 +1,7 @@
 package dev.covey.master.cluster.notifications;
 
 import dev.covey.model.NoStatus;
+import dev.covey.model.PluralForms;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.EventSpec;
@@ -33,9 +34,15 @@ final class AlarmDigest {
     }
 
     private static String subject(List<Resource<EventSpec, NoStatus>> alarms, String cluster) {
-        return alarms.size() == 1
-                ? "Covey '%s': %s".formatted(cluster, alarms.getFirst().spec().text())
-                : "Covey '%s': %d alarms".formatted(cluster, alarms.size());
+        long raised = alarms.stream()
+                .filter(alarm -> alarm.spec().resolves().isEmpty())
+                .count();
+        if (alarms.size() == 1) {
+            return "Covey '%s': %s".formatted(cluster, alarms.getFirst().spec().text());
+        }
+        return raised == 0
+                ? "Covey '%s': %d alarms are resolved".formatted(cluster, alarms.size())
+                : "Covey '%s': %s".formatted(cluster, PluralForms.count(raised, "alarm"));
     }
 
     private static String line(Resource<EventSpec, NoStatus> alarm) {

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param name names the controller, and the rows of its receivers' cursors
  * @param source the kind whose entries it sends: events, or the audit log
  * @param receivers the receivers that are configured
- * @param failureReason the reason of the warning for a failed delivery
+ * @param failureReason the type of the condition while deliveries fail
  * @param message creates the effect that sends one or more events
  */
 record NotificationChannel(
@@ -62,11 +62,12 @@ record NotificationChannel(
                     webhook.key().toString(),
                     "Cannot deliver %s to webhook '%s'.".formatted(what, webhook.name()),
                     webhook.meta().generation(),
-                    wants.and(event -> webhook.spec().settings().wants(event.reason())));
+                    wants.and(event ->
+                            event.filterReasons().anyMatch(webhook.spec().settings()::wants)));
         }
     }
 
-    /** Emails alarms. It waits after the first one, so that related alarms share an email. */
+    /** Emails alarms and their ends. It waits after the first one, so that related alarms share an email. */
     static final NotificationChannel MAIL = new NotificationChannel(
             "alarms",
             CoreKinds.EVENT,
@@ -74,8 +75,8 @@ record NotificationChannel(
                     .map(own -> Receiver.only(
                             "Alarms cannot be mailed.",
                             own.meta().generation(),
-                            event -> event.severity() == Severity.ALARM)),
-            new Pacing(Duration.ofSeconds(10), Integer.MAX_VALUE, Duration.ofMinutes(15), seconds(300)),
+                            event -> event.filterSeverity() == Severity.ALARM)),
+            new Pacing(Duration.ofSeconds(10), Integer.MAX_VALUE, Duration.ofMinutes(1), seconds(300)),
             "mail_failed",
             (row, _, events, resources) -> new MailEffect(row, AlarmDigest.of(events, resources.needOwnCluster())));
 
@@ -120,7 +121,7 @@ record NotificationChannel(
     }
 
     private static boolean wantsEvent(WebhookSettings settings, EventSpec event) {
-        return event.severity().compareTo(settings.severity()) >= 0
+        return event.filterSeverity().compareTo(settings.severity()) >= 0
                 && !(settings.users() && OUTBOX_REASONS.contains(event.reason()));
     }
 
@@ -133,12 +134,12 @@ record NotificationChannel(
      * Returns whether an event reports a failed delivery to this receiver. Sending it that would be a feedback loop.
      */
     boolean isFailureOf(Receiver receiver, EventSpec event) {
-        return event.reason().equals(failureReason) && event.subject().equals(receiver.subject());
+        return event.filterReasons().anyMatch(failureReason::equals)
+                && event.subject().equals(receiver.subject());
     }
 
-    /** Records a failure. Consecutive failures emit one event. A request to slow down is not a failure. */
-    ReconcilePlan failed(
-            String row, Receiver receiver, NotificationCursor cursor, Problem problem, ReconcileContext context) {
+    /** Records a failure. A request to slow down is not a failure. */
+    ReconcilePlan failed(String row, NotificationCursor cursor, Problem problem, ReconcileContext context) {
         String cause = problem.message();
         if (problem instanceof Problem.Unavailable(var _, var pause)) {
             NotificationCursor paused = cursor.postponed(cause, context.time().plus(pause));
@@ -149,12 +150,6 @@ record NotificationChannel(
         Duration delay = delays.get(Math.min(cursor.failures(), delays.size() - 1));
         TransactionBuilder builder = context.newTransaction();
         builder.put(row, cursor.failed(cause, context.time().plus(delay)));
-        if (cursor.failures() == 0) {
-            context.event(
-                    builder,
-                    new EventSpec(
-                            Severity.WARNING, failureReason, receiver.subject(), receiver.failure() + " " + cause));
-        }
         return ReconcilePlan.of(builder, "a message could not be delivered").withRequeueAfter(delay);
     }
 

@@ -198,7 +198,7 @@ public final class NotificationController implements Controller {
                             cursor.accepted(context.time(), channel.pacing().minInterval()), "a message was delivered");
                 }
                 if (update instanceof EffectUpdate.Failed(var _, var problem)) {
-                    return channel.failed(row, receiver, cursor, problem, context);
+                    return channel.failed(row, cursor, problem, context);
                 }
             }
             if (batch.isEmpty()) {

@@ -46,13 +46,16 @@ public final class OutboxController implements Controller {
 
     @Override
     public Set<ControllerOutput> outputs() {
-        return Set.of(ControllerOutput.rows(WebhookOutbox.PREFIX), ControllerOutput.rows(CURSORS));
+        return Set.of(
+                ControllerOutput.rows(WebhookOutbox.PREFIX),
+                ControllerOutput.rows(CURSORS),
+                ControllerOutput.rows(WebhookKind.TESTS));
     }
 
     /** Includes deleted webhooks that still have rows. */
     @Override
     public Collection<String> keys(Resources resources) {
-        return Stream.of(WebhookOutbox.PREFIX, CURSORS)
+        return Stream.of(WebhookOutbox.PREFIX, CURSORS, WebhookKind.TESTS)
                 .flatMap(prefix -> resources.view().list(prefix).stream())
                 .map(row -> webhookOf(row.key()))
                 .distinct()
@@ -71,6 +74,13 @@ public final class OutboxController implements Controller {
 
     @Override
     public ReconcilePlan reconcile(String id, ReconcileContext context) {
+        if (!context.untrackedResources().exists(CoreKinds.WEBHOOK, id)
+                && context.view().get(WebhookKind.TESTS + id).isPresent()) {
+            return ReconcilePlan.of(
+                            new TransactionBuilder(context.view()).delete(WebhookKind.TESTS + id),
+                            "the webhook is deleted")
+                    .withRequeueAfter(Duration.ofMillis(1));
+        }
         Optional<NotificationCursor> stored = NotificationCursor.of(context.view(), CURSORS + id);
         var webhook = context.untrackedResources()
                 .get(CoreKinds.WEBHOOK, id)
@@ -129,8 +139,8 @@ public final class OutboxController implements Controller {
                         "a message was delivered");
             }
             if (update instanceof EffectUpdate.Failed(var _, var problem)) {
-                var receiver = NotificationChannel.Receiver.of(webhook, "a user's event", _ -> true);
-                return NotificationChannel.WEBHOOK.failed(row, receiver, cursor, problem, context);
+
+                return NotificationChannel.WEBHOOK.failed(row, cursor, problem, context);
             }
         }
         return ReconcilePlan.NOTHING.with(delivery(webhook.id(), cursor.sending(), context));

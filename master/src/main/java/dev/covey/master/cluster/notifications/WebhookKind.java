@@ -4,9 +4,12 @@ import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.kinds.KindCommand;
 import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
@@ -22,9 +25,13 @@ import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.WebhookSettings;
 import dev.covey.model.cluster.WebhookSpec;
 import dev.covey.runtime.resource.Resources;
+import java.time.Duration;
 
 /** Webhooks, the HTTP receivers of events. Each has its own filter, secret and state of delivery. */
 public record WebhookKind(StoreSealer seals) {
+    /** The prefix of the rows that say when a test was delivered. */
+    static final String TESTS = "e/webhook-test/";
+
     /** Returns the declaration. */
     public ResourceKind<WebhookSpec, NoStatus> declare() {
         return ResourceKind.of(CoreKinds.WEBHOOK, WebhookView.class, WebhookView::of)
@@ -68,13 +75,23 @@ public record WebhookKind(StoreSealer seals) {
                             executor.live().time().instant(),
                             new EventSpec(EventSpec.Severity.NOTICE, "test", "", text));
                     try {
-                        return ApiResponse.json(
-                                new WebhookAnswerView(sender.sendTest(resources, new WebhookEffect(id, message))));
+                        String answer = sender.sendTest(resources, new WebhookEffect(id, message));
+                        var _ = executor.execute(call, noteTest(id));
+                        return ApiResponse.json(new WebhookAnswerView(answer));
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                         throw new ProblemException(new Problem.Unknown(call.requestId()));
                     }
                 });
+    }
+
+    private static Command noteTest(String id) {
+        return new KindCommand(CoreKinds.WEBHOOK, "update", "webhook.test", context -> {
+            var webhook = context.resources().require(CoreKinds.WEBHOOK, id);
+            var delivered = NotificationCursor.after("", context.now()).accepted(context.now(), Duration.ZERO);
+            return CommandPlan.of(
+                    context.newTransaction().put(TESTS + id, delivered), webhook.key(), "name " + webhook.name());
+        });
     }
 
     /** The receiver's reply to a test. */

@@ -54,6 +54,7 @@ public record WebhookMessage(String id, Instant at, EventSpec event, Optional<Ac
                 .put("cluster", cluster)
                 .put("severity", EnumNames.of(event.severity()))
                 .put("subject", event.subject());
+        event.resolves().ifPresent(ended -> body.withObjectProperty("data").put("resolves", ended.reason()));
         user.ifPresent(account -> body.withObjectProperty("data").set("user", Json.tree(account)));
         return body;
     }

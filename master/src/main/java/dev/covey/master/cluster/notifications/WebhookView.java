@@ -48,12 +48,15 @@ public record WebhookView(
                         .flatMap(cursor -> cursor.deliveredAt().stream())
                         .max(Comparator.naturalOrder()),
                 WebhookOutbox.waiting(view, resource.id()));
-        return new WebhookView(ResourceHeader.of(resource), spec.host(), spec.settings(), delivery);
+        return new WebhookView(ResourceHeader.of(resource, context), spec.host(), spec.settings(), delivery);
     }
 
     /** Returns the prefixes of the rows that hold the state of deliveries. The webhook's id follows each. */
     public static Stream<String> cursorPrefixes() {
         return Stream.of(
-                NotificationChannel.WEBHOOK.prefix(), NotificationChannel.AUDIT.prefix(), OutboxController.CURSORS);
+                NotificationChannel.WEBHOOK.prefix(),
+                NotificationChannel.AUDIT.prefix(),
+                OutboxController.CURSORS,
+                WebhookKind.TESTS);
     }
 }

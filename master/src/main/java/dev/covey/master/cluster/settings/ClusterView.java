@@ -166,7 +166,7 @@ public record ClusterView(
         Optional<BrandingSettings> branding =
                 Optional.of(settings.brandingSettings()).filter(_ -> self);
         return new ClusterView(
-                ResourceHeader.of(resource),
+                ResourceHeader.of(resource, context),
                 self,
                 settings.profileTitle(),
                 settings.supportUrl(),

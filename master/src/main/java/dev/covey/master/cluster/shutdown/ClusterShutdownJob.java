@@ -108,7 +108,7 @@ public record ClusterShutdownJob(NodeRequestBroker broker) implements OperationJ
             } else {
                 throw new ProblemException(new Problem.Failed(
                         "cannot_shut_down",
-                        "Nothing was shut down, because of node '%s'. %s Use --force to leave it out."
+                        "Nothing was shut down, because of node '%s'. %s Repair it, or leave it out (--force)."
                                 .formatted(node.name(), obstacle.get())));
             }
         }

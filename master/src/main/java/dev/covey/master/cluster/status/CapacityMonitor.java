@@ -2,19 +2,25 @@ package dev.covey.master.cluster.status;
 
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.platform.capacity.StoreCapacity;
+import dev.covey.master.platform.health.ConditionType;
+import dev.covey.master.platform.health.HealthContext;
+import dev.covey.master.platform.health.HealthFinding;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.HealthCondition.Impact;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.runtime.store.StoreView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the master or witness with the smallest heap, and warns before the data outgrows it. */
 final class CapacityMonitor {
 
-    private static final String BEGINNING = "The database is ";
-    private static final String FULL = BEGINNING + "full";
+    private static final ConditionType FILLING = ConditionType.of("database_filling", Impact.URGENT);
+    private static final ConditionType FULL = ConditionType.of("database_full", Impact.FAULT);
     private static final int WARNING_PERCENT = 70;
 
     /** The refused write is the one that would cross the limit, so the data stays just below it. */
@@ -33,23 +39,21 @@ final class CapacityMonitor {
                 .min(Comparator.comparingLong(StoreCapacity::heapBytes));
     }
 
-    /** The text holds no current figure, because each new text is a new event. */
-    static Optional<String> warning(StoreCapacity capacity, StoreView view, List<String> known) {
-        long percent = view.costBytes() * 100 / capacity.limitBytes();
-        String advice = " Delete what you do not need, or give '%s' more memory.".formatted(capacity.node());
-        if (percent >= FULL_PERCENT - margin(known, FULL)) {
-            return Optional.of(FULL + " and refuses new data." + advice);
-        }
-        return percent >= WARNING_PERCENT - margin(known, BEGINNING)
-                ? Optional.of(BEGINNING + WARNING_PERCENT + " % full or more." + advice)
-                : Optional.empty();
+    static Stream<HealthFinding> inspect(Resource<?, ?> cluster, HealthContext context) {
+        StoreView view = context.resources().view();
+        return smallest(context.resources().list(CoreKinds.NODE), view).stream().flatMap(capacity -> {
+            long percent = view.costBytes() * 100 / capacity.limitBytes();
+            return Stream.of(
+                            FILLING.on(cluster, "The database is %d %% full or more.".formatted(WARNING_PERCENT)),
+                            FULL.on(cluster, "The database is full and refuses new data."))
+                    .filter(finding -> percent >= threshold(finding, view))
+                    .map(finding -> finding.withRemedy(
+                            "Delete what you do not need, or give '%s' more memory.".formatted(capacity.node())));
+        });
     }
 
-    static boolean isWarning(String warning) {
-        return warning.startsWith(BEGINNING);
-    }
-
-    private static int margin(List<String> known, String beginning) {
-        return known.stream().anyMatch(warning -> warning.startsWith(beginning)) ? HYSTERESIS_PERCENT : 0;
+    private static int threshold(HealthFinding finding, StoreView view) {
+        boolean known = view.get(finding.type().row(finding.subject())).isPresent();
+        return (finding.type().equals(FULL) ? FULL_PERCENT : WARNING_PERCENT) - (known ? HYSTERESIS_PERCENT : 0);
     }
 }

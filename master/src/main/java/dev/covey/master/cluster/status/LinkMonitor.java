@@ -1,23 +1,25 @@
 package dev.covey.master.cluster.status;
 
+import dev.covey.master.platform.health.ConditionType;
+import dev.covey.master.platform.health.HealthContext;
+import dev.covey.master.platform.health.HealthFinding;
+import dev.covey.master.platform.health.StoredCondition;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.HealthCondition.Impact;
 import dev.covey.model.cluster.nodes.NodeLink;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,13 +29,12 @@ import java.util.stream.Stream;
  */
 final class LinkMonitor {
 
-    /** A network link must be down at two checks, because a restarted master's links come up one after the other. */
-    private static final Duration DOWN_FOR = Duration.ofSeconds(4);
-
     /** A new active master has no reports until the agents have found it. */
     private static final Duration SETTLE = Duration.ofSeconds(15);
 
-    private static final Pattern WARNING = Pattern.compile("link([0-7]) is down, .*");
+    /** It must last, because a restarted master's links come up one after the other. */
+    private static final ConditionType DOWN =
+            new ConditionType("link_down", Impact.URGENT, Duration.ofSeconds(4), "link_up");
 
     /** One node's view of one network link of a master; {@code inUse} is the link that works instead. */
     private record LinkPath(String observer, String master, int link, boolean reachable, Optional<Integer> inUse) {
@@ -42,48 +43,35 @@ final class LinkMonitor {
         }
     }
 
-    private final Map<LinkPath, Long> downSince = new HashMap<>();
-    private OptionalLong since = OptionalLong.empty();
+    private final LeaderHealth leader;
+    private Optional<Instant> since = Optional.empty();
     private List<LinkPath> paths = List.of();
 
-    /** Returns the link number that a warning is about, if it is one of these warnings. */
-    static Optional<Integer> link(String warning) {
-        Matcher matcher = WARNING.matcher(warning);
-        return matcher.matches() ? Optional.of(Integer.parseInt(matcher.group(1))) : Optional.empty();
+    LinkMonitor(LeaderHealth leader) {
+        this.leader = leader;
     }
 
-    /** Returns the warnings, given the cluster's previous ones. */
-    List<String> warnings(
-            List<Resource<NodeSpec, NodeStatus>> nodes, List<NodeMetrics> reports, List<String> before, long now) {
-        since = OptionalLong.of(reports.isEmpty() ? now : since.orElse(now));
-        Map<String, Resource<NodeSpec, NodeStatus>> byId =
-                nodes.stream().collect(Collectors.toMap(Resource::id, Function.identity()));
+    Stream<HealthFinding> inspect(Resource<?, ?> cluster, HealthContext context) {
+        List<NodeMetrics> reports = leader.metrics();
+        since = since.filter(_ -> !reports.isEmpty()).or(() -> Optional.of(context.time()));
+        Map<String, Resource<NodeSpec, NodeStatus>> byId = context.resources().list(CoreKinds.NODE).stream()
+                .collect(Collectors.toMap(Resource::id, Function.identity()));
         paths = reports.stream().flatMap(report -> paths(report, byId)).toList();
-        downSince.keySet().retainAll(new HashSet<>(paths));
-        paths.stream().filter(LinkPath::isDown).forEach(path -> downSince.putIfAbsent(path, now));
-        Map<Integer, String> warnings = new TreeMap<>();
-        boolean settling = now - since.getAsLong() < SETTLE.toNanos();
-        for (String old : before) {
-            link(old)
-                    .filter(link -> settling || down(link).findAny().isPresent())
-                    .ifPresent(link -> warnings.put(link, old));
+        Map<String, String> messages = new TreeMap<>();
+        if (context.time().isBefore(since.orElseThrow().plus(SETTLE))) {
+            StoredCondition.of(context.resources(), cluster.key()).stream()
+                    .filter(old -> old.type().equals(DOWN.code()))
+                    .forEach(old -> messages.put(old.message().split(" ", 2)[0], old.message()));
         }
-        downSince.entrySet().stream()
-                .filter(each -> now - each.getValue() >= DOWN_FOR.toNanos())
-                .map(each -> each.getKey().link())
+        paths.stream()
+                .filter(LinkPath::isDown)
+                .map(LinkPath::link)
                 .distinct()
-                .forEach(link -> warnings.put(link, text(link)));
-        return List.copyOf(warnings.values());
-    }
-
-    /** Returns whether all nodes that watch a network link reached it at the last check. */
-    boolean isUp(int link) {
-        return paths.stream()
-                .filter(path -> path.link() == link)
-                .map(LinkPath::reachable)
-                .distinct()
-                .toList()
-                .equals(List.of(true));
+                .forEach(link -> messages.put("link" + link, text(link)));
+        return messages.entrySet().stream()
+                .map(each -> DOWN.on(cluster, each.getValue())
+                        .withInstance(each.getKey())
+                        .withRemedy("Check that network; 'covey links' has details."));
     }
 
     private Stream<LinkPath> down(int link) {
@@ -100,8 +88,7 @@ final class LinkMonitor {
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining(", "));
-        return "link%d is down, link%d is in use to reach %s. Check that network; 'covey links' has details."
-                .formatted(link, inUse, masters);
+        return "link%d is down, link%d is in use to reach %s.".formatted(link, inUse, masters);
     }
 
     /** A node that has no network link with a given number is not expected to reach that network. */

@@ -160,7 +160,7 @@ public record RebootEndpoint(
     private static ProblemException blocked(Resource<?, ?> node, String why) {
         return CommandPreconditions.conflict(
                 "reboot_blocked",
-                "Cannot reboot node '%s'. %s Repair that, or leave it out with --skip.".formatted(node.name(), why));
+                "Cannot reboot node '%s'. %s Repair that, or leave it out (--skip).".formatted(node.name(), why));
     }
 
     record StartReboot(StartOperation start, List<String> order, List<String> effects) implements Command {

@@ -87,7 +87,8 @@ record UpgradePlanner(
                 .filter(version -> newest.filter(version::isBefore).isPresent())
                 .max(Comparator.naturalOrder())
                 .orElseThrow(() -> CommandPreconditions.conflict(
-                        "no_previous_version", "The nodes have no older version. Name an older release with --from."));
+                        "no_previous_version",
+                        "The nodes have no older version. Name an older release as the source (--from)."));
     }
 
     private Optional<String> clusterObstacle(ReleaseVersion target) {
@@ -108,7 +109,7 @@ record UpgradePlanner(
     private Optional<String> obstacle(Resource<NodeSpec, NodeStatus> node, ReleaseVersion target) {
         UpgradeReport report = reports.get(node.id());
         if (report == null) {
-            return Optional.of("does not answer. Repair it, or leave it out with --skip.");
+            return Optional.of("does not answer. Repair it, or leave it out (--skip).");
         }
         if (report.getSwitching()) {
             return Optional.of("is still restarting. Try again in a minute.");
@@ -120,10 +121,11 @@ record UpgradePlanner(
                 && ReleaseVersion.parse(report.getVersion())
                         .filter(target::isBefore)
                         .isPresent()) {
-            return Optional.of("runs a newer version than %s. To downgrade, add --back.".formatted(target));
+            return Optional.of(
+                    "runs a newer version than %s. To downgrade, ask for a rollback (--back).".formatted(target));
         }
         if (release.isEmpty() && !report.getPreviousVersion().equals(target.toString())) {
-            return Optional.of("has not kept Covey %s. Name its release with --from.".formatted(target));
+            return Optional.of("has not kept Covey %s. Name its release as the source (--from).".formatted(target));
         }
         if (release.isPresent() && !release.get().packages().containsKey(report.getArchitecture())) {
             return Optional.of("needs a package for %s, but the release has none."

@@ -9,6 +9,7 @@ import dev.covey.master.platform.api.LiveState;
 import dev.covey.master.platform.api.QuorumState;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.health.StoredCondition;
 import dev.covey.master.platform.http.SseWriter;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.model.Key;
@@ -248,6 +249,10 @@ final class WatchStream {
             var change = new WatchedChange(row, resources);
             change.ownKey().ifPresent(keys::add);
             change.clusterIfCounted(CoreKinds.NODE).forEach(keys::add);
+            StoredCondition.subjectOf(row.key()).ifPresent(subject -> {
+                keys.add(subject);
+                resources.ownCluster().ifPresent(cluster -> keys.add(cluster.key()));
+            });
             change.idBelow(UsageMark.PREFIX)
                     .or(() -> change.idBelow(NodeTrafficMonth.PREFIX))
                     .ifPresent(node -> keys.add(new Key(CoreKinds.NODE, node)));

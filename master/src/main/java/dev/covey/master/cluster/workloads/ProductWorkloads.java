@@ -10,7 +10,6 @@ import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -76,21 +75,6 @@ public interface ProductWorkloads {
 
     /** Returns the command that starts the order for one of {@link #renewableOn}, unless it no longer needs one. */
     default Optional<Command> renewal(Resources resources, String resource, String operation) {
-        return Optional.empty();
-    }
-
-    /** Returns the prefixes of the rows whose changes must show in the cluster's status at once. */
-    default Set<String> healthInputs() {
-        return Set.of();
-    }
-
-    /** Returns sentences for the warnings in the cluster's status. */
-    default List<String> warnings(Resources resources) {
-        return List.of();
-    }
-
-    /** Returns why the cluster is degraded, if one of its workloads needs an administrator. */
-    default Optional<String> degradation(Resources resources) {
         return Optional.empty();
     }
 

@@ -144,7 +144,7 @@ public final class ApplicationEndpoints {
 
     private ApiResponse get(ApiCall call) {
         ReadResult result = executor.reading(call);
-        return executor.show(result, find(call, result.resources()));
+        return executor.show(result, find(kind, call, result.resources()));
     }
 
     private ApiResponse create(ApiCall call) {
@@ -164,10 +164,11 @@ public final class ApplicationEndpoints {
     }
 
     private Resource<ClusterSpec, ClusterStatus> find(ApiCall call) {
-        return find(call, executor.reader().local());
+        return find(kind, call, executor.reader().local());
     }
 
-    private Resource<ClusterSpec, ClusterStatus> find(ApiCall call, Resources resources) {
+    /** Returns the service or job that a call's path names, or refuses the call. */
+    public static Resource<ClusterSpec, ClusterStatus> find(ApplicationKind kind, ApiCall call, Resources resources) {
         String name = call.variable(kind.noun());
         var found = resources.get(CoreKinds.CLUSTER, name).or(() -> resources.named(CoreKinds.CLUSTER, name));
         return found.filter(kind::includes).orElseThrow(() -> {

@@ -14,8 +14,10 @@ import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.elastic.ElasticClusterSpec;
 import dev.covey.model.elastic.ElasticSpec;
+import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -80,6 +82,16 @@ public record CreateElasticCluster(
         volumes.addTo(builder);
         builder.expectUnchanged(Key.specPrefix(CoreKinds.CLUSTER))
                 .create(labels.of(ResourceMeta.first(cluster, name, context.now())), new ElasticClusterSpec(spec));
+        if (!operation.equals(BY_PROJECT)) {
+            builder.event(
+                    TimeOrderedIds.id(context.now(), context.ids()),
+                    context.now(),
+                    new EventSpec(
+                            EventSpec.Severity.NOTICE,
+                            "cluster_created",
+                            new Key(CoreKinds.CLUSTER, cluster).toString(),
+                            "The %s '%s' was created.".formatted(spec.shape().noun(), name)));
+        }
         return CommandPlan.of(builder, new Key(CoreKinds.OPERATION, operation), "name " + name);
     }
 

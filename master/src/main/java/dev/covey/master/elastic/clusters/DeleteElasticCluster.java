@@ -11,10 +11,12 @@ import dev.covey.model.Resource;
 import dev.covey.model.cluster.ClusterSpec;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.TrashSpec;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.OptionalLong;
 
@@ -56,6 +58,14 @@ public record DeleteElasticCluster(String cluster, OptionalLong revision) implem
             builder.delete(old);
             sites.domainsOf(cluster).forEach(builder::delete);
         }
+        builder.event(
+                TimeOrderedIds.id(context.now(), context.ids()),
+                context.now(),
+                new EventSpec(
+                        EventSpec.Severity.NOTICE,
+                        "cluster_deleted",
+                        old.key().toString(),
+                        "The %s '%s' was deleted.".formatted(old.noun(), old.name())));
         return CommandPlan.of(builder, old.key(), "name " + old.name());
     }
 }

@@ -19,6 +19,7 @@ import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.health.StoredCondition;
 import dev.covey.master.platform.http.MergePatch;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.ResourceKind;
@@ -137,7 +138,7 @@ public record ElasticClusterApi(CommandExecutor executor, ElasticClusterHandler 
                 resource,
                 spec,
                 context,
-                state.status(),
+                StoredCondition.applyTo(state.status(), context.resources(), resource.key()),
                 state.healthy(),
                 ElasticView.of(resource.id(), spec.definition(), state, context));
     }

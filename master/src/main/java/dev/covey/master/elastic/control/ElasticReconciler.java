@@ -51,7 +51,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -128,7 +127,7 @@ final class ElasticReconciler {
                     Optional.empty());
         }
         List<JobRun> ended = jobs.runs().finish(builder);
-        jobs.reportFailures(ended);
+
         ReleasePlanner release = new ReleasePlanner(jobs.runs(), before, context);
         Optional<JobRun> run = release.reconcile(ended, builder);
         if (run.isPresent()) {
@@ -217,7 +216,7 @@ final class ElasticReconciler {
                 .filter(m -> steps.leave().contains(m.id()) && m.isOverdue(spec.lifecycle(), context.time()))
                 .limit(most)
                 .forEach(m -> event(
-                        Severity.WARNING, "instance_replaced", DeadlineNotice.missed(name(m), m, spec.lifecycle())));
+                        Severity.NOTICE, "instance_replaced", DeadlineNotice.missed(name(m), m, spec.lifecycle())));
         int fresh = Math.min(steps.make(), most);
         int again = Math.min(steps.again(), most - fresh);
         // Until the release command has succeeded, the cluster grows with the previous version or not at all.
@@ -528,22 +527,6 @@ final class ElasticReconciler {
         if (proven.apply(before) != 0 && proven.apply(after) > proven.apply(before)) {
             event(Severity.NOTICE, "rollout_done", "All instances of '%s' are updated.".formatted(cluster.name()));
         }
-        boolean bad = after.status().state() == ClusterStatus.State.DEGRADED;
-        if (!(spec.shape() instanceof WorkloadShape.Job)
-                && bad != (before.status().state() == ClusterStatus.State.DEGRADED)) {
-            event(
-                    bad ? Severity.WARNING : Severity.NOTICE,
-                    "cluster_state",
-                    "%s %s".formatted(verdict(after), after.status().why()).strip());
-        }
-    }
-
-    private String verdict(ElasticState state) {
-        return state.status().state() == ClusterStatus.State.ACTIVE
-                ? "'%s' has recovered: %s healthy."
-                        .formatted(cluster.name(), ElasticStatusBuilder.instancesAre(state.healthy()))
-                : "'%s' is %s."
-                        .formatted(cluster.name(), state.status().state().name().toLowerCase(Locale.ROOT));
     }
 
     private void event(Severity severity, String reason, String text) {

@@ -108,8 +108,7 @@ public record ElasticStatusBuilder(
         }
         boolean updating = !isDone() && spec.rollout().mode() == RolloutPolicy.Mode.ROLLING;
         String advice = updating && spec.rollout().maxUnavailable() == 0
-                ? "Add a worker, or replace instances in place with maxSurge 0 and"
-                        + " maxUnavailable 1 (--surge 0 --max-unavailable 1)."
+                ? "Add a worker, or replace instances in place with a surge of 0 and at most 1 unavailable (--surge 0 --max-unavailable 1)."
                 : "Add a worker or free some room.";
         return all.members().stream()
                 .filter(i -> i.spec().running())

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Starts the runs of a job on its schedule, and reports its failures. The runs that were missed while no master was
- * active are made up for by one. Two runs of the job's own command never overlap on schedule.
+ * Starts the runs of a job on its schedule. The runs that were missed while no master was active are made up for by
+ * one. Two runs of the job's own command never overlap on schedule.
  */
 record JobScheduler(JobRuns runs, ReconcileContext context, TransactionBuilder builder) {
 
@@ -56,13 +56,6 @@ record JobScheduler(JobRuns runs, ReconcileContext context, TransactionBuilder b
                     List.of(),
                     builder);
         }
-    }
-
-    /** Raises an alarm for each of these runs that has failed, unless a user gave it another command. */
-    void reportFailures(List<JobRun> ended) {
-        ended.stream()
-                .filter(run -> isOwn(run) && run.state() == RunState.FAILED)
-                .forEach(run -> event(EventSpec.Severity.ALARM, "job_failed", "has a failed run. " + explained(run)));
     }
 
     /** Returns the status of a job whose last run has failed. */

@@ -41,6 +41,10 @@ public record DomainOrderHistory(Resource<DomainSpec, NoStatus> domain, Operatio
 
     /** Returns the domain's current certificate. */
     public Optional<X509Certificate> certificate() {
+        return certificate(domain);
+    }
+
+    static Optional<X509Certificate> certificate(Resource<DomainSpec, NoStatus> domain) {
         return domain.spec()
                 .certificate()
                 .map(held -> PemCodec.certificates(held.chain()).getFirst());

@@ -28,7 +28,7 @@ record DomainRules(Resources resources) {
                 domain.acme().isEmpty() || ports.http(),
                 "no_http",
                 "The ACME challenge for '%s' needs the shared port 80, which this service does not use.".formatted(name)
-                        + " Use TLS port 443, or provide a certificate with --cert and --key.");
+                        + " Use TLS port 443, or provide a certificate and its key (--cert, --key).");
         require(
                 !domain.passthrough() || (!http && ports.tls()),
                 "no_passthrough",

@@ -40,7 +40,7 @@ public record DomainView(
                 context.resources(), context.resources().require(ElasticKinds.DOMAIN, resource.id()));
         boolean serves = spec.passthrough() || orders.certificate().isPresent();
         return new DomainView(
-                ResourceHeader.of(resource),
+                ResourceHeader.of(resource, context),
                 spec.cluster(),
                 spec.instance(),
                 spec.port(),

@@ -33,6 +33,14 @@ record ProjectTokens(StoreReader reader) {
         String instance = ApiEndpoint.SELF + "/instances/{instance}";
         api.admitProjectTokens(RequestMethod.GET, instance, this::isOwnInstance);
         api.admitProjectTokens(RequestMethod.GET, instance + "/log", this::isOwnInstance);
+        api.admitProjectTokens(RequestMethod.GET, instance + "/logs", this::isOwnInstance);
+        api.admitProjectTokens(RequestMethod.GET, ServiceLogEndpoints.OF_CLUSTER, this::isOwnService);
+        api.admitProjectTokens(
+                RequestMethod.GET,
+                ServiceLogEndpoints.OF_PROJECT,
+                (call, project) -> find(ElasticKinds.PROJECT, call.variable("project"))
+                        .filter(found -> found.name().equals(project))
+                        .isPresent());
         api.admitProjectTokens(RequestMethod.GET, FleetEndpoints.ONE, this::isOwnService);
         api.admitProjectTokens(RequestMethod.POST, FleetEndpoints.ONE + ":run", this::isOwnService);
     }

@@ -8,6 +8,7 @@ import dev.covey.master.guests.instances.ProtectionView;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.health.StoredCondition;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.model.FlattenedFields;
 import dev.covey.model.Resource;
@@ -23,6 +24,7 @@ import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.storage.VolumeSpace;
 import dev.covey.runtime.resource.Resources;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,7 +95,7 @@ public record ProjectView(
      * @param key What the project's file calls it.
      * @param grows Whether it has no size of the user's, and so grows by itself.
      * @param usedBytes What it holds; absent until its worker has measured that.
-     * @param services The names of the services and jobs that mount it.
+     * @param services The names of the services and jobs that mount it, including those outside the project.
      * @param replicaNodeName The worker that has its replica; empty for none.
      */
     public record ProjectVolume(
@@ -158,7 +160,7 @@ public record ProjectView(
                 ? ProjectState.STOPPED
                 : ProjectState.ACTIVE;
         return new ProjectView(
-                ResourceHeader.of(resource),
+                ResourceHeader.of(resource, context),
                 updating
                         ? ProjectState.UPDATING
                         : failure.isPresent()
@@ -202,6 +204,7 @@ public record ProjectView(
         ElasticState state =
                 ElasticState.of(resources.view(), cluster.id()).orElseGet(() -> ElasticState.first(spec.initialSize()));
         var members = ProjectPlan.members(resources, cluster.id()).toList();
+        ClusterStatus status = StoredCondition.applyTo(state.status(), resources, cluster.key());
         boolean completed = ProjectPlan.hasCompleted(resources, cluster.id());
         return new ProjectService(
                 name,
@@ -209,10 +212,8 @@ public record ProjectView(
                 cluster.name(),
                 spec.shape().noun(),
                 context.name(GuestKinds.IMAGE, spec.member().image()),
-                state.status().state(),
-                completed
-                        ? "It has completed with the exit code 0."
-                        : state.status().why(),
+                status.state(),
+                completed ? "It has completed with the exit code 0." : status.why(),
                 state.healthy(),
                 state.size(),
                 addresses(cluster.id(), spec, resources),
@@ -226,13 +227,17 @@ public record ProjectView(
     }
 
     private static ProjectVolume volume(String key, PlacedVolume volume, ProjectSpec project, ViewContext context) {
-        List<String> services = project.services().entrySet().stream()
-                .filter(entry -> context.resources()
-                        .get(ElasticKinds.ELASTIC_CLUSTER, entry.getValue())
-                        .flatMap(cluster -> cluster.spec().definition().member().onWorker())
+        Map<String, String> ownNames = new HashMap<>();
+        project.services().forEach((name, id) -> ownNames.put(id, name));
+        List<String> services = context.resources().list(ElasticKinds.ELASTIC_CLUSTER).stream()
+                .filter(cluster -> cluster.spec()
+                        .definition()
+                        .member()
+                        .onWorker()
                         .filter(template -> template.mounts(volume.id()))
                         .isPresent())
-                .map(Map.Entry::getKey)
+                .map(cluster -> ownNames.getOrDefault(cluster.id(), cluster.name()))
+                .sorted()
                 .toList();
         return new ProjectVolume(
                 key,
@@ -253,27 +258,32 @@ public record ProjectView(
         Stream<String> balancers = resources.list(ElasticKinds.LOAD_BALANCER).stream()
                 .filter(balancer -> balancer.spec().cluster().equals(id))
                 .map(balancer -> balancer.spec().node());
-        String front =
-                listener.floatingAddress().isEmpty() ? firstAddress(balancers, resources) : listener.floatingAddress();
-        String worker = firstAddress(
-                ProjectPlan.members(resources, id)
-                        .flatMap(member -> member.status().stream())
-                        .map(InstanceStatus::node),
-                resources);
-        Stream<String> balanced = Stream.of(listener.port())
-                .filter(port -> port != 0 && domains.isEmpty())
-                .map(port -> mapping(front, port, listener.instancePort()));
+        List<String> fronts = listener.floatingAddress().isEmpty()
+                ? publicAddresses(balancers, resources)
+                : List.of(listener.floatingAddress());
+        String worker = publicAddresses(
+                        ProjectPlan.members(resources, id)
+                                .flatMap(member -> member.status().stream())
+                                .map(InstanceStatus::node),
+                        resources)
+                .getFirst();
+        Stream<String> balanced = fronts.stream()
+                .filter(_ -> listener.port() != 0 && domains.isEmpty())
+                .map(front -> mapping(front, listener.port(), listener.instancePort()));
         Stream<String> direct = spec.hostPorts().stream()
                 .map(port -> mapping(port.address().isEmpty() ? worker : port.address(), port.outside(), port.inside())
                         + (port.usesUdp() ? "/udp" : ""));
         return Stream.of(domains.stream(), balanced, direct).flatMap(all -> all).toList();
     }
 
-    private static String firstAddress(Stream<String> nodes, Resources resources) {
-        return nodes.flatMap(node -> resources.get(CoreKinds.NODE, node).stream())
+    /** Returns one empty address while there is no node. */
+    private static List<String> publicAddresses(Stream<String> nodes, Resources resources) {
+        List<String> all = nodes.flatMap(node -> resources.get(CoreKinds.NODE, node).stream())
                 .map(node -> node.spec().publicAddress())
-                .findFirst()
-                .orElse("");
+                .distinct()
+                .sorted()
+                .toList();
+        return all.isEmpty() ? List.of("") : all;
     }
 
     private static String mapping(String host, int outside, int inside) {

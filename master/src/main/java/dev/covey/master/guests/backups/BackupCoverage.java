@@ -41,18 +41,8 @@ public final class BackupCoverage {
      */
     private record Holder(String noun, String name, String node, Optional<String> project) {}
 
-    /** Returns sentences for the cluster's status. */
-    public List<String> warnings() {
-        Stream<String> damaged = resources.stream(GuestKinds.REPOSITORY)
-                .map(BackupRepository::of)
-                .filter(each ->
-                        !each.error(resources, RepositoryJob.Action.VERIFY).isEmpty())
-                .map(each -> "Backup repository '%s' failed its last check. See 'covey backup repository list'."
-                        .formatted(each.name()));
-        return Stream.concat(damaged, uncovered().stream()).toList();
-    }
-
-    private Optional<String> uncovered() {
+    /** Returns the sentences about that data; empty if there is none. */
+    public Optional<String> uncovered() {
         List<Holder> uncovered = Stream.concat(instances(), detachedVolumes())
                 .filter(holder -> !holder.node().isEmpty() && !isCovered(holder))
                 .sorted(Comparator.comparing(Holder::noun).thenComparing(Holder::name))

@@ -178,7 +178,7 @@ public final class DataRestorePlan {
                         PluralForms.count(volumesIn(saved, pool.id()).count(), "volume"),
                         lostPools.contains(pool.id())
                                 ? "They come from the backup, into the default pool."
-                                : "It keeps them, and they wait until you mount %s. If it is lost too, add --lost-pool."
+                                : "It keeps them, and they wait until you mount %s. If it is lost too, declare it lost (--lost-pool)."
                                         .formatted(pool.spec().source()));
     }
 

@@ -160,7 +160,7 @@ public record RepositoryEndpoints(
             var repository = new BackupRepository(resource.key(), resource.name(), spec);
             Resources resources = context.resources();
             return new RepositoryView(
-                    ResourceHeader.of(resource),
+                    ResourceHeader.of(resource, context),
                     spec.to(),
                     resources
                             .get(CoreKinds.NODE, spec.node())

@@ -51,7 +51,7 @@ record CreateInstance(InstanceSettings settings, StoreSealer seals) {
         FieldChecks.require(
                 hasRoot || !settings.image().isEmpty(),
                 "image",
-                "is required, unless a volume is the root disk, as in --volume VOLUME:/.");
+                "is required, unless a volume is the root disk (--volume VOLUME:/).");
         Optional<Resource<ImageSpec, NoStatus>> image = Optional.of(settings.image())
                 .filter(name -> !name.isEmpty())
                 .map(name -> ImageChecks.requireComplete(resources, name));

@@ -150,7 +150,7 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
     /** Refuses the settings that would have no effect without a device. */
     private static void checkDevices(WorkerInstanceSpec spec, MachineSettings machine) {
         if (machine.cards().equals(machine.bridgedCards())) {
-            String routed = "needs the routed interface. Add one without a bridge, as with --interface routed.";
+            String routed = "needs the routed interface. Add one without a bridge (--interface routed).";
             FieldChecks.require(spec.ports().isEmpty(), "ports", routed);
             FieldChecks.require(spec.setting().network().isEmpty(), "backendNetwork", routed);
         }

@@ -46,7 +46,7 @@ public record InstanceView(
                 .map(InstanceStatus.class::cast)
                 .orElse(new InstanceStatus(InstanceStatus.State.PENDING, "", ""));
         return new InstanceView(
-                ResourceHeader.of(resource),
+                ResourceHeader.of(resource, context),
                 LaunchFields.of(spec, context),
                 spec.setting().address(),
                 spec.wantsToRun(),

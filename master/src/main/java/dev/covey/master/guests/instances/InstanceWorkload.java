@@ -27,7 +27,7 @@ public enum InstanceWorkload implements WorkloadKind {
             new WorkloadOutcomes(
                     Shared.RUNS,
                     "Starts on another worker with a new disk. If no worker fits, it starts again with the node.",
-                    "Starts on another worker with a new disk, if it runs. This needs a confirmation.",
+                    "Starts on another worker with a new disk, if it runs. This needs a confirmation. It stays until a worker fits.",
                     Shared.BLOCKS,
                     "Starts on another worker with a new disk.",
                     Shared.RUNS)),

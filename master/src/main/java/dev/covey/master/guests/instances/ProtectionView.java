@@ -74,7 +74,7 @@ public record ProtectionView(
             return "";
         }
         if (!instance.spec().placement().node().isEmpty()) {
-            return " It is also pinned to that worker. To let it fail over, use --prefer instead of --node.";
+            return " It is also pinned to that worker. To let it fail over, make that worker only the preferred one (--prefer).";
         }
         if (volumes.isEmpty()) {
             return " To protect it, attach a volume where it keeps its data.";

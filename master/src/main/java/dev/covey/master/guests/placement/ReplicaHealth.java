@@ -3,7 +3,6 @@ package dev.covey.master.guests.placement;
 import dev.covey.model.Resource;
 import dev.covey.model.ShellWords;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.nodes.NodePurpose;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
@@ -25,7 +24,10 @@ import java.util.Optional;
  */
 record ReplicaHealth(Resources resources, PlacedVolume volume, String error, boolean lagging) {
     /** The note about a worker that is drained. That is planned, and the replica stays current, so it is no fault. */
-    static final String OUT_OF_SERVICE = "Its replica's worker is out of service, so nothing can fail over to it.";
+    private static final String OUT_OF_SERVICE =
+            "Its replica's worker is out of service, so nothing can fail over to it.";
+
+    static final String INCOMPLETE = "Its new replica is not complete yet.";
 
     /** The note that replaces the error of a replication to a worker that has announced its absence. */
     private static final String RESTARTING = "Its replica's worker is restarting.";
@@ -80,7 +82,7 @@ record ReplicaHealth(Resources resources, PlacedVolume volume, String error, boo
         return isComplete()
                 ? "Its replica is more than %d min old, so nothing fails over to it by itself."
                         .formatted(maxAge(volume).toMinutes())
-                : "Its new replica is not complete yet.";
+                : INCOMPLETE;
     }
 
     /** Returns why the volume cannot be replicated, with the command that repairs it. */
@@ -95,33 +97,6 @@ record ReplicaHealth(Resources resources, PlacedVolume volume, String error, boo
     private Optional<String> note() {
         return worker().filter(node -> node.spec().availability() != NodeSpec.Availability.ACTIVE)
                 .map(_ -> OUT_OF_SERVICE);
-    }
-
-    /** Returns the event for the change from the stored status to this one, if the change needs one. */
-    Optional<EventSpec> event(VolumeStatus now) {
-        String subject = volume.resource().key().toString();
-        if (now.state() == VolumeStatus.State.READY
-                && wasDegraded(volume)
-                && volume.replicaNode().isPresent()) {
-            String text = "Volume '%s' has a replica again.".formatted(volume.name());
-            return Optional.of(new EventSpec(EventSpec.Severity.NOTICE, "volume_recovered", subject, text));
-        }
-        String degraded = "Volume '%s' is degraded. %s".formatted(volume.name(), now.why());
-        if (now.state() == VolumeStatus.State.DEGRADED
-                && !wasDegraded(volume)
-                && problem().isEmpty()) {
-            // The first copy of a large volume takes long without any fault.
-            EventSpec.Severity level =
-                    isComplete() || !error.isEmpty() ? EventSpec.Severity.ALARM : EventSpec.Severity.WARNING;
-            return Optional.of(new EventSpec(level, "volume_degraded", subject, degraded));
-        }
-        // A lost worker has an alarm of its own, and may return.
-        EventSpec.Severity severity = worker().isEmpty() ? EventSpec.Severity.ALARM : EventSpec.Severity.WARNING;
-        return problem()
-                .filter(now.why()::equals)
-                .filter(why ->
-                        !volume.resource().status().map(VolumeStatus::why).equals(Optional.of(why)))
-                .map(_ -> new EventSpec(severity, "volume_degraded", subject, degraded));
     }
 
     private Optional<String> problemOf(String id) {

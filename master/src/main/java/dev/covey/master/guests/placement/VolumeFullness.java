@@ -4,7 +4,6 @@ import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Resource;
 import dev.covey.model.ShellWords;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.VolumeSpace;
 import dev.covey.model.guests.storage.VolumeSpace.FillLevel;
@@ -13,7 +12,7 @@ import java.util.Optional;
 
 /**
  * Judges how full a volume is, from the reports of its workers and its last status. A level ends well below where it
- * begins, so that a volume that stays near a threshold causes one event.
+ * begins, so that a volume that stays near a threshold has one condition.
  */
 public record VolumeFullness(Resources resources, PlacedVolume volume) {
     private static final int WARNING_PERCENT = 85;
@@ -94,7 +93,7 @@ public record VolumeFullness(Resources resources, PlacedVolume volume) {
                         .or(() -> volume.space().flatMap(VolumeSpace::replicaMaxBytes)));
     }
 
-    private String remedy() {
+    String remedy() {
         String name = ShellWords.lastArgument(volume.name());
         if (!volume.spec().grows()) {
             boolean canGrow = FeatureLevel.isKnownToReach(resources.view(), 3) && !volume.isDiskOfMachine(resources);
@@ -111,26 +110,5 @@ public record VolumeFullness(Resources resources, PlacedVolume volume) {
 
     private String nodeName(String id) {
         return resources.get(CoreKinds.NODE, id).map(Resource::name).orElse("");
-    }
-
-    /** Returns the event for the change from the stored status to this space, if the change needs one. */
-    Optional<EventSpec> event(VolumeSpace now) {
-        if (now.level() == before()) {
-            return Optional.empty();
-        }
-        String figures = "It holds %d of %d MiB. "
-                .formatted(now.usedBytes() >> 20, Math.max(now.usedBytes(), now.maxBytes()) >> 20);
-        return switch (now.level()) {
-            case HAS_ROOM -> event(EventSpec.Severity.NOTICE, "volume_has_room", "has room again.");
-            case NEARLY_FULL ->
-                event(EventSpec.Severity.WARNING, "volume_nearly_full", "is nearly full. " + figures + remedy())
-                        .filter(_ -> before() == FillLevel.HAS_ROOM);
-            case FULL -> event(EventSpec.Severity.ALARM, "volume_full", "is full. " + remedy());
-        };
-    }
-
-    private Optional<EventSpec> event(EventSpec.Severity severity, String reason, String text) {
-        return Optional.of(new EventSpec(
-                severity, reason, volume.resource().key().toString(), "Volume '%s' %s".formatted(volume.name(), text)));
     }
 }

@@ -421,34 +421,6 @@ public final class VolumeStatusPlanner {
         VolumeStatus measured = status.withSpace(fullness.space());
         if (!volume.resource().status().equals(Optional.of(measured))) {
             builder.status(volume.resource().key(), measured);
-            if (!volume.spec().inTrash()) {
-                measured.space().flatMap(fullness::event).ifPresent(event -> context.event(builder, event));
-                warnOfNewProblem(volume, status, report);
-                replica.event(status).ifPresent(event -> context.event(builder, event));
-            }
-        }
-    }
-
-    private void warnOfNewProblem(PlacedVolume volume, VolumeStatus now, Optional<ObservedVolume> report) {
-        boolean failing = report.filter(each -> each.state() != ReportedState.PREPARING
-                        && !each.why().isEmpty()
-                        && each.why().equals(now.why()))
-                .isPresent();
-        boolean known = volume.resource()
-                .status()
-                .filter(old -> old.state() == now.state()
-                        && !old.why().isEmpty()
-                        && !old.lacksOnlySpace()
-                        && !old.why().equals(ReplicaHealth.OUT_OF_SERVICE))
-                .isPresent();
-        if (now.state() == VolumeStatus.State.BLOCKED && !known) {
-            event(volume, EventSpec.Severity.ALARM, "volume_blocked", now.why());
-        } else if (failing && !known) {
-            event(
-                    volume,
-                    EventSpec.Severity.WARNING,
-                    "volume_failed",
-                    "Volume '%s': %s".formatted(volume.name(), now.why()));
         }
     }
 

@@ -114,7 +114,7 @@ public record VolumeView(
                 .sorted()
                 .toList();
         return new VolumeView(
-                ResourceHeader.of(resource),
+                ResourceHeader.of(resource, context),
                 spec.fixedBytes().orElse(spec.bytes()),
                 spec.grows(),
                 volume.space().map(VolumeSpace::usedBytes),

@@ -204,11 +204,11 @@ public final class ClaimGuard {
         }
         if (wanted.use() == ClaimUse.SITES) {
             return other.use() == ClaimUse.INBOUND
-                    ? "Move the inbound to another port first. With --own-site it can then share port 443."
+                    ? "Move the inbound to another port first. With one of the sites as its masquerade (--own-site), it can then share port 443."
                     : "Sites need that port.";
         }
         return tls && wanted.use() == ClaimUse.INBOUND && other.use() == ClaimUse.SITES
-                ? "Choose another, or make one of the sites' domains the inbound's masquerade with --own-site."
+                ? "Choose another, or make one of the sites' domains the inbound's masquerade (--own-site)."
                 : "Choose another.";
     }
 }

@@ -114,7 +114,13 @@ final class HeartbeatMetricsParser {
                         share(Math.max(load.getCpu(), load.getCpuDemand())),
                         share(load.getCpuStalled()),
                         Math.max(0, load.getQueuedRequests())),
-                load.getHasClients());
+                load.getHasClients(),
+                switch (load.getDistress()) {
+                    case OUT_OF_MEMORY -> Optional.of(NodeMetrics.Distress.OUT_OF_MEMORY);
+                    case BLOCKED_ON_DISK -> Optional.of(NodeMetrics.Distress.BLOCKED_ON_DISK);
+                    case PAUSED -> Optional.of(NodeMetrics.Distress.PAUSED);
+                    case NONE, UNRECOGNIZED -> Optional.empty();
+                });
     }
 
     private static MemberMetrics member(MemberLoad load) {

@@ -57,7 +57,25 @@ public record NodeMetrics(
      * @param hasClients whether a client is connected; measured only in a network, with published ports
      */
     public record InstanceMetrics(
-            String id, double cpu, long memoryUsedBytes, ContentionFigures contention, boolean hasClients) {}
+            String id,
+            double cpu,
+            long memoryUsedBytes,
+            ContentionFigures contention,
+            boolean hasClients,
+            Optional<Distress> distress) {
+        /** Creates the figures of an instance that is in order. */
+        public InstanceMetrics(
+                String id, double cpu, long memoryUsedBytes, ContentionFigures contention, boolean hasClients) {
+            this(id, cpu, memoryUsedBytes, contention, hasClients, Optional.empty());
+        }
+    }
+
+    /** What is wrong inside an instance that is running. */
+    public enum Distress {
+        OUT_OF_MEMORY,
+        BLOCKED_ON_DISK,
+        PAUSED
+    }
 
     /**
      * How much an instance's work has to wait.

@@ -50,7 +50,7 @@ public record ExitKind(StoreSealer seals) {
                     ? settings.proxy() + settings.sourceAddress()
                     : "inbound " + name(VpnKinds.INBOUND, settings.inbound(), context);
             return new ExitView(
-                    ResourceHeader.of(resource),
+                    ResourceHeader.of(resource, context),
                     settings,
                     other.isEmpty() ? "WireGuard " + spec.wireguardPeer() : other,
                     context.name(VpnKinds.SPLIT_LIST, settings.splitList()),

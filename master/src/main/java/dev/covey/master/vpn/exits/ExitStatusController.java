@@ -2,10 +2,7 @@ package dev.covey.master.vpn.exits;
 
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.cluster.EventSpec;
-import dev.covey.model.cluster.EventSpec.Severity;
 import dev.covey.model.json.EnumNames;
-import dev.covey.model.vpn.ExitSettings;
 import dev.covey.model.vpn.ExitSpec;
 import dev.covey.model.vpn.ExitStatus;
 import dev.covey.model.vpn.VpnKinds;
@@ -21,7 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Sums up the workers' reports on each exit, and raises an alarm when it goes down. Its keys are exit ids. */
+/** Sums up the workers' reports on each exit. Its keys are exit ids. */
 public final class ExitStatusController implements Controller {
     @Override
     public String name() {
@@ -65,25 +62,6 @@ public final class ExitStatusController implements Controller {
         }
         TransactionBuilder builder = context.newTransaction();
         builder.status(exit.key(), now);
-        if (now.state() == ExitStatus.State.DOWN && !wasDown) {
-            String traffic =
-                    exit.spec().settings().whenDown() == ExitSettings.WhenDown.BLOCK ? "is blocked" : "goes direct";
-            context.event(
-                    builder,
-                    new EventSpec(
-                            Severity.ALARM,
-                            "exit_down",
-                            exit.key().toString(),
-                            "Exit '%s' is down, so its traffic %s. %s".formatted(exit.name(), traffic, now.why())));
-        } else if (now.state() == ExitStatus.State.UP && wasDown) {
-            context.event(
-                    builder,
-                    new EventSpec(
-                            Severity.NOTICE,
-                            "exit_recovered",
-                            exit.key().toString(),
-                            "Exit '%s' is up again.".formatted(exit.name())));
-        }
         return ReconcilePlan.of(builder, exit.name() + " is " + EnumNames.of(now.state()));
     }
 

@@ -16,6 +16,8 @@ final class InboundCertificates {
     /** Renewals start much earlier, so by then they have failed, or the certificate is the operator's own. */
     private static final Duration WARN_BEFORE = Duration.ofDays(7);
 
+    static final String EXPIRES_SOON = "Its certificate expires within a week.";
+
     private InboundCertificates() {}
 
     static Optional<X509Certificate> leaf(InboundSpec spec) {
@@ -44,7 +46,7 @@ final class InboundCertificates {
             return new InboundStatus(InboundStatus.State.FAILED, "Its certificate has expired.", seen);
         }
         return reported.why().isEmpty() && !now.isBefore(end.get().minus(WARN_BEFORE))
-                ? new InboundStatus(reported.state(), "Its certificate expires within a week.", seen)
+                ? new InboundStatus(reported.state(), EXPIRES_SOON, seen)
                 : reported;
     }
 

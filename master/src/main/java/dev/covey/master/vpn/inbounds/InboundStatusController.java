@@ -6,8 +6,6 @@ import dev.covey.master.vpn.probes.ProbeVerdict;
 import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.cluster.EventSpec;
-import dev.covey.model.cluster.EventSpec.Severity;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.json.EnumNames;
@@ -97,11 +95,6 @@ public final class InboundStatusController implements Controller {
                 context.resources());
         TransactionBuilder builder = context.newTransaction();
         builder.status(inbound.key(), now);
-        boolean changed = inbound.status().filter(s -> s.state() == now.state()).isEmpty();
-        if (changed && now.state() == State.FAILED) {
-            recordFailure(context, builder, inbound, now);
-        }
-        probeEvent(inbound, now).ifPresent(event -> context.event(builder, event));
         String why = now.why().isEmpty() ? "" : ": " + now.why();
         ReconcilePlan plan = ReconcilePlan.of(builder, inbound.name() + " is " + EnumNames.of(now.state()) + why);
         return InboundCertificates.nextChange(inbound.spec(), context.time())
@@ -147,33 +140,6 @@ public final class InboundStatusController implements Controller {
             case PENDING -> Optional.of(new InboundStatus(State.PENDING, name + why, seen));
             case FAILED, UNAVAILABLE -> Optional.of(unavailable(Reason.HOP_BROKEN, name + why, seen));
         };
-    }
-
-    private static void recordFailure(
-            ReconcileContext context,
-            TransactionBuilder builder,
-            Resource<InboundSpec, InboundStatus> inbound,
-            InboundStatus now) {
-        String text = "Inbound '%s' is not serving: %s".formatted(inbound.name(), now.why());
-        context.event(
-                builder,
-                new EventSpec(Severity.WARNING, "inbound_failed", inbound.key().toString(), text));
-    }
-
-    /** A lost worker raises an alarm of its own, so its inbounds raise none. */
-    private static Optional<EventSpec> probeEvent(Resource<InboundSpec, InboundStatus> inbound, InboundStatus now) {
-        boolean wasWithdrawn =
-                inbound.status().filter(InboundStatus::withdrawnByProbes).isPresent();
-        String subject = inbound.key().toString();
-        if (now.withdrawnByProbes() && !wasWithdrawn) {
-            String text = "Inbound '%s' is no longer offered to users. %s".formatted(inbound.name(), now.why());
-            return Optional.of(new EventSpec(Severity.ALARM, "inbound_unreachable", subject, text));
-        }
-        if (wasWithdrawn && now.state() == State.ACTIVE) {
-            String text = "Inbound '%s' is active again.".formatted(inbound.name());
-            return Optional.of(new EventSpec(Severity.NOTICE, "inbound_recovered", subject, text));
-        }
-        return Optional.empty();
     }
 
     private static InboundStatus evaluate(

@@ -43,7 +43,7 @@ public record InboundView(
                 .orElse(new InboundStatus(InboundStatus.State.PENDING, "Its worker has not reported it yet.", 0));
         var metrics = context.metrics().inbound(resource.id());
         return new InboundView(
-                ResourceHeader.of(resource),
+                ResourceHeader.of(resource, context),
                 spec.settings().withConnection(spec.settings().connection().withoutSecret()),
                 context.name(CoreKinds.NODE, spec.node()),
                 context.name(VpnKinds.ROUTE, spec.route()),

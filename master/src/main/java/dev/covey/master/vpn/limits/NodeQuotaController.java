@@ -5,10 +5,7 @@ import dev.covey.master.cluster.membership.NodeTrafficMonth;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.metrics.UplinkCounters;
 import dev.covey.model.Key;
-import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.cluster.EventSpec;
-import dev.covey.model.cluster.EventSpec.Severity;
 import dev.covey.model.cluster.access.ResetSchedule;
 import dev.covey.model.cluster.nodes.TrafficQuota;
 import dev.covey.model.json.EnumNames;
@@ -22,7 +19,6 @@ import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreRow;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.ZonedDateTime;
 import java.util.Collection;
 import java.util.List;
@@ -31,8 +27,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Adds the traffic of each node that has a {@link TrafficQuota} to its {@link NodeTrafficMonth}, and warns as the quota
- * runs out. The status of the node's inbounds follows that row (decision 111). Its keys are node ids.
+ * Adds the traffic of each node that has a {@link TrafficQuota} to its {@link NodeTrafficMonth}. The status of the
+ * node's inbounds follows that row (decision 111). Its keys are node ids.
  */
 public record NodeQuotaController(ClusterMetrics metrics) implements Controller {
     private static final Duration INTERVAL = Duration.ofMinutes(1);
@@ -87,9 +83,6 @@ public record NodeQuotaController(ClusterMetrics metrics) implements Controller 
         if (!was.equals(Optional.of(month))) {
             builder.put(NodeTrafficMonth.PREFIX + id, month);
         }
-        Level before = was.map(NodeTrafficMonth::level).orElse(Level.LOW);
-        event(node.orElseThrow(), before, month.level(), LocalDate.ofInstant(resetsAt, now.getZone()))
-                .ifPresent(event -> context.event(builder, event));
         return ReconcilePlan.of(builder, "the quota's use is " + EnumNames.of(month.level()))
                 .withRequeueAfter(INTERVAL);
     }
@@ -107,26 +100,5 @@ public record NodeQuotaController(ClusterMetrics metrics) implements Controller 
     /** Stops at the largest quota, so that a false report cannot overflow the sum. */
     private static long sum(long bytes, long more) {
         return bytes + Math.min(more, TrafficQuota.MAX_BYTES - bytes);
-    }
-
-    private static Optional<EventSpec> event(Resource<?, ?> node, Level before, Level now, LocalDate reset) {
-        String subject = node.key().toString();
-        if (before == now) {
-            return Optional.empty();
-        }
-        if (now == Level.EXHAUSTED) {
-            String text =
-                    "Node '%s' has used up its traffic quota. Subscriptions leave out its inbounds until %s, or until you raise the quota."
-                            .formatted(node.name(), reset);
-            return Optional.of(new EventSpec(Severity.ALARM, "node_quota_exhausted", subject, text));
-        }
-        if (before == Level.EXHAUSTED) {
-            String text = "Node '%s' is within its traffic quota again.".formatted(node.name());
-            return Optional.of(new EventSpec(Severity.NOTICE, "node_quota_cleared", subject, text));
-        }
-        String text = "Node '%s' has used 80 %% of its traffic quota, which starts again on %s."
-                .formatted(node.name(), reset);
-        return Optional.of(new EventSpec(Severity.WARNING, "node_quota_high", subject, text))
-                .filter(_ -> now == Level.HIGH);
     }
 }

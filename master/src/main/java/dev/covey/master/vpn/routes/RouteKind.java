@@ -68,7 +68,7 @@ public final class RouteKind {
                     .filter(status -> status.state() == InboundStatus.State.ACTIVE)
                     .count();
             return new RouteView(
-                    ResourceHeader.of(resource),
+                    ResourceHeader.of(resource, context),
                     spec,
                     context.name(VpnKinds.SPLIT_LIST, spec.splitList()),
                     inbounds.stream().map(Resource::id).toList(),

@@ -3,7 +3,6 @@ package dev.covey.master.vpn.split;
 import dev.covey.model.Key;
 import dev.covey.model.Problem;
 import dev.covey.model.Resource;
-import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.SplitListSpec;
 import dev.covey.model.vpn.SplitListStatus;
@@ -107,10 +106,6 @@ public final class SplitListController implements Controller {
         }
         if (next.equals(status)) {
             return ReconcilePlan.NOTHING.with(download);
-        }
-        if (status.error().isEmpty() && !next.error().isEmpty()) {
-            String text = "Split list '%s' could not be refreshed. %s".formatted(list.name(), next.error());
-            context.event(builder, new EventSpec(EventSpec.Severity.WARNING, "split_list_failed", "", text));
         }
         return ReconcilePlan.of(builder.status(list.key(), next), "the download has ended")
                 .withRequeueAfter(untilDue(list, next, context.time()));

@@ -1,6 +1,7 @@
 package dev.covey.master.vpn.split;
 
 import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
@@ -24,10 +25,7 @@ public final class SplitListKind {
 
     /** Returns the declaration. */
     public static ResourceKind<SplitListSpec, SplitListStatus> declare() {
-        return ResourceKind.of(
-                        VpnKinds.SPLIT_LIST,
-                        SplitListView.class,
-                        (resource, spec, _) -> SplitListView.of(resource, spec))
+        return ResourceKind.of(VpnKinds.SPLIT_LIST, SplitListView.class, SplitListView::of)
                 .settings(ResourceSettings.of(SplitListSpec.class).check((_, change) -> checkCount(change)))
                 .afterCreation("Use it with: covey route update ROUTE --split except --split-list %s")
                 .delete("Deletes a split list that no route, inbound or exit uses.")
@@ -55,11 +53,11 @@ public final class SplitListKind {
             SplitListStatus status) {
 
         /** Builds the view of a stored resource. */
-        public static SplitListView of(Resource<?, ?> resource, SplitListSpec spec) {
+        public static SplitListView of(Resource<?, ?> resource, SplitListSpec spec, ViewContext context) {
             SplitListStatus status =
                     resource.status().map(SplitListStatus.class::cast).orElse(SplitListStatus.NONE);
             return new SplitListView(
-                    ResourceHeader.of(resource),
+                    ResourceHeader.of(resource, context),
                     spec,
                     spec.domains().size() + spec.networks().size() + status.entries(),
                     status);

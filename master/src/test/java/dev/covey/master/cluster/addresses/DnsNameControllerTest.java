@@ -3,6 +3,7 @@ package dev.covey.master.cluster.addresses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.wiring.AllProducts;
+import dev.covey.master.wiring.CurrentFindings;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.cluster.CoreKinds;
@@ -94,7 +95,7 @@ class DnsNameControllerTest {
         bench.settle();
         bench.pass(DnsNameController.AGAIN.plusSeconds(1));
         assertThat(last().number()).isGreaterThan(second);
-        assertThat(bench.resources().list(CoreKinds.EVENT)).hasSize(1);
+        assertThat(CurrentFindings.of(bench, "dns_")).singleElement().asString().contains("It is away.");
         confirmUpdate();
         bench.pass(DnsNameController.AGAIN.multipliedBy(2));
         assertThat(bench.started).hasSize(3);

@@ -2,11 +2,10 @@ package dev.covey.master.cluster.addresses;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.wiring.CurrentFindings;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.StableAddress;
 import dev.covey.model.json.Json;
 import dev.covey.model.net.VirtualIp;
@@ -84,12 +83,10 @@ class VirtualIpControllerTest {
                     .end()
                     .completeExceptionally(new ProblemException(new Problem.Failed("virtual_ip", "It is taken.")));
             bench.settle();
-            assertThat(row().problem()).isEqualTo("It is taken.");
+
             bench.pass(VirtualIpController.AGAIN.plusSeconds(1));
+            assertThat(CurrentFindings.of(bench, "virtual_ip"))
+                    .containsExactly("virtual_ip: The active master does not hold 10.0.0.50. It is taken.");
         }
-        assertThat(bench.resources().list(CoreKinds.EVENT).stream()
-                        .map(Resource::spec)
-                        .map(EventSpec::text))
-                .containsExactly("The active master does not hold 10.0.0.50. It is taken.");
     }
 }

@@ -3,6 +3,7 @@ package dev.covey.master.cluster.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.platform.metrics.NodeLiveness;
+import dev.covey.master.wiring.CurrentFindings;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.nodes.HostAlert;
@@ -118,7 +119,7 @@ class MembershipControllerTest {
 
         wake();
         assertThat(status().state()).isEqualTo(State.READY);
-        assertThat(events()).containsExactly("node_ready", "node_lost", "node_ready");
+        assertThat(events()).containsExactly("node_ready", "node_ready");
     }
 
     @Test
@@ -237,7 +238,7 @@ class MembershipControllerTest {
         }
         assertThat(status().warnings()).singleElement().asString().contains("3 h ahead");
         assertThat(bench.store.view().revision()).isEqualTo(before);
-        assertThat(events()).containsOnlyOnce("clock_offset");
+        assertThat(CurrentFindings.types(bench, "clock_")).containsExactly("clock_offset");
 
         ahead.put("w1", Duration.ofSeconds(45));
         beat();
@@ -271,7 +272,7 @@ class MembershipControllerTest {
         assertThat(status().slowness().orElseThrow()).startsWith("It is throttled.");
 
         bench.pass(Duration.ofSeconds(2));
-        assertThat(events()).containsExactly("node_ready", "node_slow", "node_lost");
+        assertThat(CurrentFindings.types(bench, "node_")).containsExactly("node_lost");
     }
 
     @Test
@@ -281,7 +282,7 @@ class MembershipControllerTest {
         wake();
 
         bench.pass(Duration.ofSeconds(59));
-        assertThat(events()).containsExactly("node_ready", "node_slow");
+        assertThat(CurrentFindings.types(bench, "node_")).containsExactly("node_slow");
 
         bench.pass(Duration.ofSeconds(2));
         assertThat(status().state()).isEqualTo(State.LOST);
@@ -296,7 +297,7 @@ class MembershipControllerTest {
         beat();
 
         bench.pass(Duration.ofSeconds(13));
-        assertThat(events()).containsExactly("node_ready", "node_lost");
+        assertThat(CurrentFindings.types(bench, "node_")).containsExactly("node_lost");
     }
 
     @Test
@@ -308,7 +309,7 @@ class MembershipControllerTest {
         bench.pass(Duration.ofMinutes(10));
 
         assertThat(status().slowness()).isPresent();
-        assertThat(events()).containsExactly("node_ready", "node_slow");
+        assertThat(CurrentFindings.types(bench, "node_")).containsExactly("node_slow");
     }
 
     @Test
@@ -323,7 +324,8 @@ class MembershipControllerTest {
 
         group.put("w1", MemberHealth.UNREACHABLE);
         wake();
-        assertThat(events()).containsExactly("node_ready", "node_slow", "node_slow");
+        assertThat(events()).containsExactly("node_ready");
+        assertThat(CurrentFindings.types(bench, "node_")).containsExactly("node_slow");
 
         group.put("w1", MemberHealth.REACHABLE);
         wake();
@@ -337,10 +339,11 @@ class MembershipControllerTest {
         wake();
         bench.pass(Duration.ofSeconds(3));
         group.put("w1", MemberHealth.UNREACHABLE);
+        bench.pass(Duration.ofSeconds(8));
+        assertThat(CurrentFindings.types(bench, "node_")).isEmpty();
+        bench.pass(Duration.ofSeconds(2));
 
-        bench.pass(Duration.ofSeconds(10));
-
-        assertThat(events()).containsExactly("node_ready", "node_lost");
+        assertThat(CurrentFindings.types(bench, "node_")).containsExactly("node_lost");
     }
 
     @Test
@@ -354,6 +357,6 @@ class MembershipControllerTest {
         assertThat(status().state()).isEqualTo(State.READY);
 
         bench.pass(Duration.ofSeconds(2));
-        assertThat(status().why()).isEqualTo("Its agent has not been heard from for 40 seconds.");
+        assertThat(status().state()).isEqualTo(State.LOST);
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.cluster.certificates.ObservedCertificates;
 import dev.covey.master.platform.capacity.StoreCapacity;
+import dev.covey.master.platform.health.StoredCondition;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.platform.metrics.TimeSeriesStore;
 import dev.covey.master.wiring.ApiFixture;
@@ -13,6 +14,7 @@ import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.cluster.BackupSchedule;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.HealthCondition;
 import dev.covey.model.cluster.LinkedClusterSpec;
 import dev.covey.model.cluster.OperationSpec;
 import dev.covey.model.cluster.OperationStatus;
@@ -83,6 +85,9 @@ final class ClusterWithEverything {
                         CoreKinds.OPERATION,
                         "save",
                         new OperationStatus(OperationStatus.State.SUCCEEDED, 1, List.of(), List.of(), ""));
+        var lost = new HealthCondition(
+                "node_lost", HealthCondition.Impact.FAULT, "node/edge", "edge", now, "", "", "", false);
+        put(StoredCondition.PREFIX + "node/edge/node_lost", new StoredCondition(lost, "", "", Optional.empty()));
         put(StoreCapacity.ROW, new StoreCapacity("master-1", 1L << 30));
         put(ObservedCertificates.row(NODE), new ObservedCertificates("master-1", List.of(own, authority), List.of()));
         put(

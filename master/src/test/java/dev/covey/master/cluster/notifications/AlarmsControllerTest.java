@@ -2,11 +2,9 @@ package dev.covey.master.cluster.notifications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.NoStatus;
+import dev.covey.master.wiring.CurrentFindings;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Resource;
-import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.EventSpec.Severity;
 import dev.covey.runtime.control.EngineFixture;
@@ -50,12 +48,8 @@ class AlarmsControllerTest {
         bench.settle();
     }
 
-    private List<String> eventLines() {
-        return bench.resources().list(CoreKinds.EVENT).stream()
-                .map(Resource<EventSpec, NoStatus>::spec)
-                .filter(event -> event.reason().equals("mail_failed"))
-                .map(EventSpec::text)
-                .toList();
+    private List<String> findings() {
+        return CurrentFindings.of(bench, "mail_failed");
     }
 
     @Test
@@ -129,7 +123,7 @@ class AlarmsControllerTest {
             failed();
             bench.pass(PACING.retryDelays().getFirst().plusSeconds(1));
         }
-        assertThat(eventLines()).containsExactly("Alarms cannot be mailed. no route");
+        assertThat(findings()).containsExactly("mail_failed: Alarms cannot be mailed. no route.");
         assertThat(last().text()).contains("node x is lost");
         sent();
     }

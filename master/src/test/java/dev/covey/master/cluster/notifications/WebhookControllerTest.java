@@ -2,6 +2,7 @@ package dev.covey.master.cluster.notifications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.wiring.CurrentFindings;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.cluster.CoreKinds;
@@ -86,12 +87,11 @@ class WebhookControllerTest {
         assertThat(bench.started).hasSize(2);
         bench.pass(Duration.ofSeconds(11));
         assertThat(bench.started).hasSize(3);
+        assertThat(CurrentFindings.types(bench, "webhook_")).containsExactly("webhook_failed");
         taken();
         bench.pass(Duration.ofHours(1));
         assertThat(texts()).containsOnly("node x is lost").hasSize(3);
-        assertThat(bench.resources().list(CoreKinds.EVENT))
-                .filteredOn(e -> e.spec().reason().equals("webhook_failed"))
-                .hasSize(1);
+        assertThat(CurrentFindings.types(bench, "webhook_")).isEmpty();
     }
 
     @Test
@@ -141,12 +141,15 @@ class WebhookControllerTest {
         happens(Severity.ALARM, "node x is lost");
         bench.pass(NotificationController.SETTLED.plusSeconds(1));
         failed();
+        assertThat(CurrentFindings.of(bench, "webhook_"))
+                .containsExactly("webhook_failed: Cannot deliver an event to webhook 'pager'. no route.");
+        bench.seed.commit(new TransactionBuilder(bench.store.view())
+                .event("zz", bench.time.now(), new EventSpec(Severity.WARNING, "webhook_failed", "", "It fails.")));
         bench.pass(NotificationController.SETTLED.plusSeconds(1));
-
         assertThat(sentTo("pager")).containsExactly("test");
         assertThat(sentTo("chat")).containsExactly("webhook_failed");
         assertThat(sentTo("shop")).isEmpty();
-        assertThat(last().event().text()).isEqualTo("Cannot deliver an event to webhook 'pager'. no route");
+
         assertThat(NotificationController.failures(bench.resources()))
                 .containsOnly(Map.entry(List.of("webhook", "pager"), 1), Map.entry(List.of("webhook", "chat"), 0));
 

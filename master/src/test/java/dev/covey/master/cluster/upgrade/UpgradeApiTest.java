@@ -91,7 +91,7 @@ final class UpgradeApiTest {
         report.setArchitecture("arm64");
         assertRefused("{'source':'0.4.0'}", "package for arm64");
         report.setVersion("0.3.5");
-        assertRefused("{'source':'0.3.1'}", "add --back");
+        assertRefused("{'source':'0.3.1'}", "(--back)");
         fixture.worker.says = _ -> List.of(NodeReply.newBuilder().setFailure("busy"));
         assertRefused("{'source':'0.4.0'}", "--skip");
     }

@@ -7,6 +7,7 @@ import dev.covey.master.elastic.clusters.DeleteElasticCluster;
 import dev.covey.master.elastic.clusters.StartRun;
 import dev.covey.master.guests.groups.JobRun;
 import dev.covey.master.guests.instances.DeleteInstance;
+import dev.covey.master.wiring.CurrentFindings;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticKinds;
@@ -76,8 +77,8 @@ final class BackgroundWorkTest {
         assertThat(runs().getLast().exitCode()).contains(7);
         assertThat(cluster.bench.resources().list(CoreKinds.EVENT))
                 .extracting(each -> each.spec().reason())
-                .contains("job_skipped")
-                .containsOnlyOnce("job_failed");
+                .contains("job_skipped");
+        assertThat(CurrentFindings.types(cluster.bench, "job_")).containsExactly("job_failed");
 
         cluster.releaseExit = Optional.of(0);
         assertThat(cluster.pass(60).state().status().state()).isEqualTo(ClusterStatus.State.ACTIVE);

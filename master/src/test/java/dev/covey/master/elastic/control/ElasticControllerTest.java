@@ -3,8 +3,10 @@ package dev.covey.master.elastic.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.guests.instances.InstanceFailure;
+import dev.covey.master.wiring.CurrentFindings;
 import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
+import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.ClusterStatus.State;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeSpec;
@@ -233,17 +235,14 @@ final class ElasticControllerTest {
         ElasticFixture web =
                 new ElasticFixture(3).with(1, 1, "one", RolloutPolicy.LAZY).pass(5);
         web.firewalled.addAll(List.of("w1", "w2", "w3"));
-        web.pass(300);
+        web.pass(30);
+        assertThat(CurrentFindings.types(web.bench, "service_")).containsExactly("service_down");
+        web.pass(270);
         assertThat(web.placement()).as("it was replaced").doesNotContainKey("web-1");
+        assertThat(web.state().status().state()).isEqualTo(ClusterStatus.State.DEGRADED);
         web.firewalled.clear();
         web.pass(30);
-
-        assertThat(web.bench.resources().list(CoreKinds.EVENT))
-                .filteredOn(event -> event.spec().reason().equals("cluster_state"))
-                .extracting(event -> event.spec().text())
-                .containsExactly(
-                        "'web' is degraded. 0 of 1 instance is healthy.",
-                        "'web' has recovered: 1 instance is healthy.");
+        assertThat(CurrentFindings.types(web.bench, "service_")).isEmpty();
     }
 
     @Test

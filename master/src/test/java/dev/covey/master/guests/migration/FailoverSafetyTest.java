@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.guests.instances.ProtectionView;
 import dev.covey.master.guests.instances.status.ObservedInstance;
 import dev.covey.master.guests.placement.ObservedVolume;
+import dev.covey.master.wiring.CurrentFindings;
 import dev.covey.model.ReportedState;
-import dev.covey.model.Resource;
-import dev.covey.model.cluster.CoreKinds;
-import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.WorkerInstanceSpec;
@@ -22,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,10 +70,8 @@ final class FailoverSafetyTest extends PlacementFixture {
     }
 
     private List<String> alarms() {
-        return resources().list(CoreKinds.EVENT).stream()
-                .map(Resource::spec)
-                .filter(event -> event.severity() == EventSpec.Severity.ALARM)
-                .map(EventSpec::text)
+        return Stream.of("instance_blocked", "volume_blocked")
+                .flatMap(type -> CurrentFindings.of(engine, type).stream())
                 .toList();
     }
 

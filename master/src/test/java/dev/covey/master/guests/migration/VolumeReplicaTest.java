@@ -3,8 +3,8 @@ package dev.covey.master.guests.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.guests.placement.ObservedVolume;
+import dev.covey.master.wiring.CurrentFindings;
 import dev.covey.model.ReportedState;
-import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodePurpose;
 import dev.covey.model.cluster.nodes.NodeStatus;
@@ -39,17 +39,13 @@ final class VolumeReplicaTest extends PlacementFixture {
         assertThat(status.why()).contains(why);
     }
 
-    private List<String> volumeEvents() {
-        return resources().list(CoreKinds.EVENT).stream()
-                .map(Resource::spec)
-                .filter(event -> event.reason().startsWith("volume_"))
-                .map(event -> event.reason() + " " + event.severity())
-                .toList();
+    private List<String> findings() {
+        return CurrentFindings.types(engine, "volume_degraded");
     }
 
     @ParameterizedTest
-    @CsvSource({"was removed, ALARM", "is lost, WARNING", "no longer serves instances, WARNING"})
-    void aVolumeIsDegradedFromTheLossOfItsReplicaUntilANewOneIsComplete(String cause, String severity) {
+    @CsvSource({"was removed", "is lost", "no longer serves instances"})
+    void aVolumeIsDegradedFromTheLossOfItsReplicaUntilANewOneIsComplete(String cause) {
         createGuest("", Optional.of(new VolumeSpec.Replication("c", 5)));
         assertVolume(VolumeStatus.State.READY, "");
         replicatedTo("c");
@@ -65,6 +61,7 @@ final class VolumeReplicaTest extends PlacementFixture {
         assertVolume(
                 VolumeStatus.State.DEGRADED,
                 cause + ". For a new replica, run 'covey volume update --replicate-to NODE root'.");
+        assertThat(findings()).hasSize(1);
         assertThat(new MigrationChecks(resources(), resources().require(GuestKinds.WORKER_INSTANCE, "vm")).target("b"))
                 .as("a degraded volume can still move")
                 .isEqualTo("b");
@@ -76,7 +73,7 @@ final class VolumeReplicaTest extends PlacementFixture {
         assertVolume(VolumeStatus.State.DEGRADED, "not complete yet");
         replicatedTo("b");
         assertVolume(VolumeStatus.State.READY, "");
-        assertThat(volumeEvents()).containsExactlyInAnyOrder("volume_degraded " + severity, "volume_recovered NOTICE");
+        assertThat(findings()).isEmpty();
     }
 
     private void failReplication() {
@@ -87,12 +84,12 @@ final class VolumeReplicaTest extends PlacementFixture {
 
     @ParameterizedTest
     @CsvSource({
-        "true, false, Its replica is more than 2 min old, ALARM",
-        "true, true, so nothing fails over to it by itself. No space., ALARM",
-        "false, true, Its new replica is not complete yet. No space., ALARM",
-        "false, false, Its new replica is not complete yet., WARNING"
+        "true, false, Its replica is more than 2 min old, 1",
+        "true, true, so nothing fails over to it by itself. No space., 1",
+        "false, true, Its new replica is not complete yet. No space., 1",
+        "false, false, Its new replica is not complete yet., 0"
     })
-    void aVolumeIsDegradedWhileItsReplicaIsBehind(boolean complete, boolean failing, String why, String severity) {
+    void aVolumeIsDegradedWhileItsReplicaIsBehind(boolean complete, boolean failing, String why, int faults) {
         createGuest("", Optional.of(new VolumeSpec.Replication("c", 1)));
         if (complete) {
             replicatedTo("c");
@@ -105,10 +102,11 @@ final class VolumeReplicaTest extends PlacementFixture {
 
         engine.pass(Duration.ofMinutes(4));
         assertVolume(VolumeStatus.State.DEGRADED, why);
+        assertThat(findings()).hasSize(faults);
         replicatedTo("c");
 
         assertVolume(VolumeStatus.State.READY, "");
-        assertThat(volumeEvents()).containsOnlyOnce("volume_degraded " + severity, "volume_recovered NOTICE");
+        assertThat(findings()).isEmpty();
     }
 
     @Test
@@ -135,7 +133,7 @@ final class VolumeReplicaTest extends PlacementFixture {
                 new NodeStatus(NodeStatus.State.READY, engine.clock.instant(), "", "1", List.of()));
         engine.pass(Duration.ofSeconds(40));
 
-        assertThat(volumeEvents()).isEmpty();
+        assertThat(findings()).isEmpty();
     }
 
     @ParameterizedTest
@@ -157,6 +155,6 @@ final class VolumeReplicaTest extends PlacementFixture {
         replicatedTo("c");
         drain("c");
         assertVolume(VolumeStatus.State.READY, "out of service");
-        assertThat(volumeEvents()).isEmpty();
+        assertThat(findings()).isEmpty();
     }
 }

@@ -6,9 +6,9 @@ import dev.covey.master.guests.instances.GuestItemBuilder;
 import dev.covey.master.guests.placement.ObservedVolume;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.WorkerInventory;
+import dev.covey.master.wiring.CurrentFindings;
 import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
-import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.guests.storage.VolumeStatus;
@@ -66,28 +66,26 @@ final class VolumeSpaceTest extends PlacementFixture {
         return volume().status().orElseThrow();
     }
 
-    private List<String> events() {
-        return resources().list(CoreKinds.EVENT).stream()
-                .map(Resource::spec)
-                .filter(event -> event.reason().startsWith("volume_"))
-                .map(event -> event.reason() + " " + event.severity())
-                .toList();
+    private List<String> findings() {
+        return CurrentFindings.types(engine, "volume_");
     }
 
     @Test
     void aVolumeNearTheThresholdWarnsOnceAndSaysWhenItHasRoomAgain() {
         createGuest("", Optional.empty());
         fixedHolds(849);
-        assertThat(events()).isEmpty();
+        assertThat(findings()).isEmpty();
 
-        List.of(850, 840, 860, 810, 900).forEach(this::fixedHolds);
-        assertThat(events()).containsExactly("volume_nearly_full WARNING");
+        for (int mebibytes : List.of(850, 840, 860, 810, 900)) {
+            fixedHolds(mebibytes);
+            assertThat(findings()).containsExactly("volume_nearly_full");
+        }
         assertThat(status().state()).isEqualTo(VolumeStatus.State.READY);
         assertThat(status().why()).contains("nearly full", "covey volume update --size SIZE root");
 
         fixedHolds(790);
         assertThat(status().why()).isEmpty();
-        assertThat(events()).containsExactlyInAnyOrder("volume_nearly_full WARNING", "volume_has_room NOTICE");
+        assertThat(findings()).isEmpty();
     }
 
     @Test
@@ -106,9 +104,10 @@ final class VolumeSpaceTest extends PlacementFixture {
                         .why())
                 .contains("Its volume 'root' is full.");
 
+        assertThat(findings()).containsExactly("volume_full");
         fixedHolds(500);
         assertThat(status().state()).isEqualTo(VolumeStatus.State.READY);
-        assertThat(events()).containsExactlyInAnyOrder("volume_full ALARM", "volume_has_room NOTICE");
+        assertThat(findings()).isEmpty();
     }
 
     @Test
@@ -127,7 +126,7 @@ final class VolumeSpaceTest extends PlacementFixture {
             assertThat(volume().spec().bytes()).isGreaterThanOrEqualTo((data + 16) * GIBIBYTE);
         }
         assertThat(volume().meta().generation()).isLessThan(20);
-        assertThat(events()).isEmpty();
+        assertThat(findings()).isEmpty();
     }
 
     @Test

@@ -23,6 +23,7 @@ import dev.covey.model.FlattenedFields;
 import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.Setting;
 import dev.covey.model.cluster.ClusterSpec;
+import dev.covey.model.cluster.HealthCondition;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,7 +46,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Generates the API's JSON schemas from its records. Descriptions come from their Javadoc. A record named
- * {@code FooView} becomes the schema {@code Foo}; records with other names are inlined.
+ * {@code FooView} becomes the schema {@code Foo}; other records are inlined, except the condition that every resource
+ * has.
  */
 public final class RecordSchemas {
     private static final Map<Class<?>, String> JAVADOC = new ConcurrentHashMap<>();
@@ -185,7 +187,7 @@ public final class RecordSchemas {
         } else if (raw == Optional.class) {
             // A value in a map of changes, where null removes the entry.
             schema.putArray("type").add("string").add("null");
-        } else if (raw != root && !name(raw).equals(raw.getSimpleName())) {
+        } else if (raw != root && (raw == HealthCondition.class || !name(raw).equals(raw.getSimpleName()))) {
             schema = reference(raw, false);
         } else {
             return null;

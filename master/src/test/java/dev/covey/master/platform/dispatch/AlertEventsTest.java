@@ -2,9 +2,11 @@ package dev.covey.master.platform.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.nodes.HostAlert;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.Alert;
 import dev.covey.wire.v1.FromAgent;
@@ -35,15 +37,16 @@ final class AlertEventsTest {
     }
 
     @Test
-    void aFullDiskOnAMasterRaisesOneAlarmThatClears() {
-        report(register("m1"), "disk_full", "The disk is full.");
-        FakeAgent again = register("m1");
-        report(again, "disk_full", "The disk is full.");
-        report(again, "of_a_newer_version", "");
-        assertThat(events())
-                .extracting(event -> event.severity() + " " + event.reason())
-                .containsExactly("ALARM disk_full", "NOTICE disk_full_cleared");
-        assertThat(events().getFirst().text()).startsWith("Node 'm1': The disk is full.");
+    void aFullDiskIsRecordedForAsLongAsItIsReported() {
+        FakeAgent agent = register("m1");
+        report(agent, "disk_full", "The disk is full.");
+        assertThat(ObservedNode.of(bench.store.view(), "m1").alerts())
+                .map(HostAlert::cause)
+                .containsExactly(HostAlert.Cause.DISK_FULL);
+        assertThat(events()).as("its condition announces it").isEmpty();
+
+        report(agent, "of_a_newer_version", "");
+        assertThat(ObservedNode.of(bench.store.view(), "m1").alerts()).isEmpty();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.vpn.probes.ObservedInbound;
 import dev.covey.master.vpn.probes.ProbeVerdict;
+import dev.covey.master.wiring.CurrentFindings;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.model.cluster.nodes.NodeStatus;
@@ -51,7 +52,7 @@ class InboundStatusControllerTest {
     }
 
     @Test
-    void failingProbesWithdrawAnInboundWithOneAlarmUntilTheyPass() {
+    void failingProbesWithdrawAnInboundUntilTheyPass() {
         report(1, true, "");
         verdict(ProbeVerdict.SUSPECT);
         assertThat(status().state()).isEqualTo(State.ACTIVE);
@@ -61,11 +62,10 @@ class InboundStatusControllerTest {
         bench.newTerm();
         verdict(ProbeVerdict.MASQUERADE_DOWN);
         assertThat(status().why()).contains("www.example.com");
+        assertThat(CurrentFindings.types(bench, "inbound_")).containsExactly("inbound_unreachable");
         verdict(ProbeVerdict.HEALTHY);
         assertThat(status()).isEqualTo(new InboundStatus(State.ACTIVE, "", 1));
-        assertThat(bench.resources().list(CoreKinds.EVENT))
-                .map(event -> event.spec().severity() + " " + event.spec().reason())
-                .containsExactlyInAnyOrder("ALARM inbound_unreachable", "NOTICE inbound_recovered");
+        assertThat(CurrentFindings.types(bench, "inbound_")).isEmpty();
     }
 
     @Test
@@ -85,12 +85,15 @@ class InboundStatusControllerTest {
     }
 
     @Test
-    void anInboundFailsWithItsWorkersReasonAndOneEvent() {
+    void anInboundFailsWithItsWorkersReason() {
         report(1, false, "port 443 is taken");
         report(2, false, "port 443 is taken");
 
         assertThat(status()).isEqualTo(new InboundStatus(State.FAILED, "port 443 is taken", 2));
-        assertThat(bench.resources().list(CoreKinds.EVENT)).hasSize(1);
+        assertThat(CurrentFindings.of(bench, "inbound_"))
+                .singleElement()
+                .asString()
+                .contains("inbound_failed", "port 443 is taken");
     }
 
     @Test
@@ -126,10 +129,12 @@ class InboundStatusControllerTest {
                 .startsWith("PENDING Hop 3");
         assertThat(statusAfter(new ObservedInbound("w3", 1, false, "Port taken.").put("i1-hop3")))
                 .isEqualTo("UNAVAILABLE Hop 3 ('w3'): Port taken.");
+        assertThat(CurrentFindings.types(bench, "inbound_")).hasSize(1);
         assertThat(statusAfter(new ObservedInbound("w3", 1, true, "").put("i1-hop3")))
                 .startsWith("ACTIVE");
         assertThat(statusAfter(ProbeVerdict.UNREACHABLE.change("i1-hop3")))
                 .startsWith("UNAVAILABLE Hop 3 ('w3'): Unreachable from the previous hop");
+        assertThat(CurrentFindings.types(bench, "inbound_")).containsExactly("inbound_unreachable");
 
         bench.seed.status(
                 CoreKinds.NODE, "w2", new NodeStatus(NodeStatus.State.LOST, Instant.EPOCH, "", "", List.of()));
@@ -139,9 +144,7 @@ class InboundStatusControllerTest {
                 .delete(bench.resources().require(CoreKinds.NODE, "w2")));
         bench.settle();
         assertThat(status().why()).startsWith("Hop 2: Its worker was removed.");
-        assertThat(bench.resources().list(CoreKinds.EVENT))
-                .map(event -> event.spec().reason())
-                .containsExactlyInAnyOrder("inbound_unreachable", "inbound_recovered", "inbound_unreachable");
+        assertThat(CurrentFindings.types(bench, "inbound_")).hasSize(1);
     }
 
     private String statusAfter(RowMutation change) {

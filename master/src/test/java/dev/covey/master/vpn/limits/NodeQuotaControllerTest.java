@@ -10,6 +10,7 @@ import dev.covey.master.vpn.inbounds.InboundStatusController;
 import dev.covey.master.vpn.probes.ObservedInbound;
 import dev.covey.master.vpn.subscription.choice.InboundCandidate;
 import dev.covey.master.vpn.subscription.choice.VpnTopology;
+import dev.covey.master.wiring.CurrentFindings;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.model.cluster.nodes.NodeStatus;
@@ -48,9 +49,11 @@ final class NodeQuotaControllerTest {
     void aQuotaWarnsThenWithdrawsInboundsAndChainsUntilTheResetDay() {
         report(1, "eth0", 5400, 5400);
         assertThat(offered()).hasSize(3);
+        assertThat(CurrentFindings.types(bench, "node_quota")).containsExactly("node_quota_high");
         report(1, "eth0", 5500, 5500);
         assertThat(offered()).containsExactly("other");
 
+        assertThat(CurrentFindings.types(bench, "node_quota")).containsExactly("node_quota_exhausted");
         bench.clock.advance(Duration.ofDays(13));
         bench.newTerm();
         assertThat(offered()).containsExactly("other");
@@ -59,9 +62,7 @@ final class NodeQuotaControllerTest {
 
         assertThat(offered()).hasSize(3);
         assertThat(month().sentBytes()).isZero();
-        assertThat(bench.resources().list(CoreKinds.EVENT))
-                .map(event -> event.spec().severity() + " " + event.spec().reason())
-                .containsExactly("WARNING node_quota_high", "ALARM node_quota_exhausted", "NOTICE node_quota_cleared");
+        assertThat(CurrentFindings.types(bench, "node_quota")).isEmpty();
     }
 
     @Test

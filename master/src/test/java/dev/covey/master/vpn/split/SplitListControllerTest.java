@@ -3,8 +3,8 @@ package dev.covey.master.vpn.split;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.covey.master.wiring.CurrentFindings;
 import dev.covey.model.ProblemException;
-import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.RouteSpec;
 import dev.covey.model.vpn.SplitListSpec;
@@ -118,7 +118,7 @@ final class SplitListControllerTest {
     }
 
     @Test
-    void aBadSourceKeepsTheLastListAndRaisesOneEvent() throws InterruptedException {
+    void aBadSourceKeepsTheLastListAndIsReported() throws InterruptedException {
         download();
         SplitRules good = rules("i1");
         String many = IntStream.range(0, 50_001).mapToObj(n -> "d" + n).collect(Collectors.joining("\n"));
@@ -129,7 +129,7 @@ final class SplitListControllerTest {
             assertThat(status().error()).isNotEmpty().doesNotContain("secret");
             assertThat(rules("i1")).isEqualTo(good);
         }
-        assertThat(bench.resources().list(CoreKinds.EVENT)).hasSize(1);
+        assertThat(CurrentFindings.types(bench, "split_")).containsExactly("split_list_failed");
     }
 
     @Test

@@ -58,7 +58,7 @@ public record VoterRemovalCheck(QuorumView group, Resources resources) {
             throw CommandPreconditions.conflict(
                     "less_tolerant",
                     ("Without %s '%s' the cluster could lose %d more instead of %d. Add another master"
-                                    + " first, or use --force.")
+                                    + " first, or go ahead anyway (--force).")
                             .formatted(word(node.spec()), node.name(), change.after(), change.before()));
         }
     }

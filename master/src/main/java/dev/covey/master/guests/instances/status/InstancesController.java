@@ -241,50 +241,31 @@ public final class InstancesController implements Controller {
                     builder,
                     new EventSpec(severity, "instance_moved", instance.key().toString(), text));
         }
-        if (isBlocked(context.untrackedResources(), instance, now)
-                && instance.status()
-                        .filter(old -> old.state() == now.state() && old.why().equals(now.why()))
-                        .isEmpty()) {
-            // The advice changes when another worker reports the disk.
-            String text = "Instance '%s' is blocked. %s".formatted(instance.name(), now.why());
-            context.event(
-                    builder,
-                    new EventSpec(
-                            EventSpec.Severity.ALARM,
-                            "instance_blocked",
-                            instance.key().toString(),
-                            text));
-        }
-        boolean failed = now.state() == State.FAILED
-                && instance.status().filter(s -> s.state() == State.FAILED).isEmpty();
-        if (failed) {
-            String text = "Instance '%s' is not running. %s".formatted(instance.name(), now.why());
-            String subject = instance.key().toString();
-            context.event(builder, new EventSpec(EventSpec.Severity.WARNING, "instance_failed", subject, text.strip()));
-        } else if (!now.lastExit().equals(instance.status().flatMap(InstanceStatus::lastExit))) {
-            InstanceExit exit = now.lastExit().orElseThrow();
-            var event = new EventSpec(
-                    exit.endedCleanly() ? EventSpec.Severity.NOTICE : EventSpec.Severity.WARNING,
-                    "instance_exited",
-                    instance.key().toString(),
-                    "Instance '%s' has ended. %s".formatted(instance.name(), exit.message()));
-            if (exit.isCausedByWorker()
-                    || !RepeatedExits.isRepeat(event, context.untrackedResources(), context.time())) {
-                context.event(builder, event);
-            }
-        }
+        failure(instance, now)
+                .filter(event -> event.severity() == EventSpec.Severity.NOTICE
+                        || (now.state() != State.FAILED
+                                && now.lastExit()
+                                        .filter(InstanceExit::isCausedByWorker)
+                                        .isPresent())
+                        || !RepeatedExits.isKnown(event, instance, context.untrackedResources(), context.time()))
+                .ifPresent(event -> context.event(builder, event));
     }
 
-    /** Returns whether it waits for an administrator because of its own disk. A volume raises its own alarm. */
-    private static boolean isBlocked(
-            Resources resources, Resource<InstanceSpec, InstanceStatus> instance, InstanceStatus now) {
-        return now.state() == State.BLOCKED
-                || (now.state() == State.UNREACHABLE
-                        && instance.spec()
-                                .onWorker()
-                                .flatMap(spec ->
-                                        new OwnDiskData(resources, instance.narrowedTo(spec)).whyNoFailover(now.node()))
-                                .equals(Optional.of(now.why())));
+    /** Returns the event about a run that has ended, or a start that has failed. */
+    private static Optional<EventSpec> failure(Resource<InstanceSpec, InstanceStatus> instance, InstanceStatus now) {
+        String subject = instance.key().toString();
+        if (now.state() == State.FAILED
+                && instance.status().filter(old -> old.state() == State.FAILED).isEmpty()) {
+            String text = "Instance '%s' is not running. %s".formatted(instance.name(), now.why());
+            return Optional.of(new EventSpec(EventSpec.Severity.WARNING, "instance_failed", subject, text.strip()));
+        }
+        return now.lastExit()
+                .filter(_ -> !now.lastExit().equals(instance.status().flatMap(InstanceStatus::lastExit)))
+                .map(exit -> new EventSpec(
+                        exit.endedCleanly() ? EventSpec.Severity.NOTICE : EventSpec.Severity.WARNING,
+                        "instance_exited",
+                        subject,
+                        "Instance '%s' has ended. %s".formatted(instance.name(), exit.message())));
     }
 
     private static void guardPlacements(TransactionBuilder builder, List<InstanceSpec> placed) {

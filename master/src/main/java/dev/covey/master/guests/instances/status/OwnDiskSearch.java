@@ -17,7 +17,6 @@ import dev.covey.runtime.store.StoreView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Finds the own disks of instances after the cluster was restored. An instance may have migrated since the backup, and
@@ -66,17 +65,6 @@ public final class OwnDiskSearch {
                 && instance.options().volumes().stream()
                         .flatMap(mount -> resources.get(GuestKinds.VOLUME, mount.volume()).stream())
                         .allMatch(volume -> PlacedVolume.of(resources, volume).isShared());
-    }
-
-    /** Returns a sentence for the cluster's status if an instance is blocked. */
-    public static Optional<String> whyDegraded(Resources resources) {
-        return ObservedDisks.all(resources.view()).values().stream()
-                .flatMap(report -> Stream.concat(report.missing().stream(), report.found().stream()))
-                .flatMap(id -> resources.get(GuestKinds.WORKER_INSTANCE, id).stream())
-                .flatMap(instance -> instance.status().stream()
-                        .filter(status -> status.state() == InstanceStatus.State.BLOCKED)
-                        .map(status -> "Instance '%s' is blocked. %s".formatted(instance.name(), status.why())))
-                .findFirst();
     }
 
     /** Returns whether a worker has reported the instance's disk. */

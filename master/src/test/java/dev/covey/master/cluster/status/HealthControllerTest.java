@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.platform.capacity.StoreCapacity;
+import dev.covey.master.platform.health.HealthRule;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.wiring.AllProducts;
+import dev.covey.model.Kind;
+import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.cluster.AcmeSettings;
 import dev.covey.model.cluster.BackupSchedule;
 import dev.covey.model.cluster.ClusterStatus;
@@ -46,29 +49,28 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class ClusterControllerTest {
+class HealthControllerTest {
     private List<String> voters = List.of("m1");
     private List<String> unreachable = List.of();
     private List<NodeMetrics> metrics = List.of();
     private Optional<ClockJump> jump = Optional.empty();
-    private final EngineFixture bench = new EngineFixture(new ClusterController(
-            new LeaderHealth() {
-                @Override
-                public List<NodeMetrics> metrics() {
-                    return metrics;
-                }
+    private final List<HealthRule> rules = AllProducts.DEFAULT.healthRules(new LeaderHealth() {
+        @Override
+        public List<NodeMetrics> metrics() {
+            return metrics;
+        }
 
-                @Override
-                public QuorumView quorum() {
-                    return group();
-                }
+        @Override
+        public QuorumView quorum() {
+            return group();
+        }
 
-                @Override
-                public Optional<ClockJump> jump() {
-                    return jump;
-                }
-            },
-            AllProducts.DEFAULT.workloads(new ClusterMetrics())));
+        @Override
+        public Optional<ClockJump> jump() {
+            return jump;
+        }
+    });
+    private final EngineFixture bench = new EngineFixture(new HealthController(rules, new ClusterMetrics()));
 
     private QuorumView group() {
         List<QuorumMember> members = Stream.of("m1", "m2", "m3")
@@ -89,6 +91,14 @@ class ClusterControllerTest {
         bench.settle();
     }
 
+    @Test
+    void everyKindSaysHowItCanFail() {
+        assertThat(rules.stream().map(rule -> rule.kind().word()).distinct())
+                .as("add a HealthRule to the product's healthRules")
+                .containsExactlyInAnyOrderElementsOf(
+                        KindCatalog.ALL.stream().map(Kind::word).toList());
+    }
+
     private void node(String id, NodeStatus.State state) {
         bench.seed.status(CoreKinds.NODE, id, new NodeStatus(state, Instant.EPOCH, "", "", List.of()));
         bench.settle();
@@ -100,7 +110,7 @@ class ClusterControllerTest {
 
     private void inbound(InboundStatus.State state, InboundStatus.Reason reason) {
         bench.seed.status(VpnKinds.INBOUND, "i1", new InboundStatus(state, "Cause.", 1, Optional.of(reason)));
-        bench.settle();
+        bench.pass(Duration.ofSeconds(6));
     }
 
     @Test
@@ -161,22 +171,21 @@ class ClusterControllerTest {
         byte[] filler = new byte[Math.toIntExact(capacity.limitBytes() * percent / 100)];
         bench.seed.commit(new TransactionBuilder(bench.store.view()).put("x/filler/1", filler));
         bench.pass(Duration.ofSeconds(6));
-        return status().warnings().stream()
-                .filter(CapacityMonitor::isWarning)
+        return Stream.concat(Stream.of(status().why()), status().warnings().stream())
+                .filter(text -> text.contains("database"))
                 .findFirst()
                 .orElse("");
     }
 
     @Test
-    void aWithdrawnInboundDegradesTheClusterAndASuspectOneIsAWarning() {
+    void anInboundThatFailsItsProbesDegradesTheCluster() {
         node("m1", NodeStatus.State.READY);
         bench.seed.inbound("i1", "m1", "");
         inbound(InboundStatus.State.UNAVAILABLE, InboundStatus.Reason.UNREACHABLE);
         assertThat(status().state()).isEqualTo(State.DEGRADED);
         assertThat(status().why()).isEqualTo("Inbound 'i1' is not offered to users. Cause.");
         inbound(InboundStatus.State.ACTIVE, InboundStatus.Reason.SUSPECT);
-        assertThat(status().state()).isEqualTo(State.ACTIVE);
-        assertThat(status().warnings()).containsExactly("Inbound 'i1' is possibly unreachable. Cause.");
+        assertThat(status().why()).isEqualTo("Inbound 'i1' is probably unreachable. Cause.");
     }
 
     @Test
@@ -189,11 +198,11 @@ class ClusterControllerTest {
         bench.seed.node("w1", NodeRole.WORKER);
         node("w1", NodeStatus.State.LOST);
         assertThat(status().state()).isEqualTo(State.DEGRADED);
-        assertThat(status().why()).isEqualTo("Node 'w1' is lost.");
+        assertThat(status().why()).startsWith("Node 'w1' is lost.");
 
         bench.seed.node("w2", NodeRole.WORKER);
         node("w2", NodeStatus.State.LOST);
-        assertThat(status().why()).isEqualTo("2 nodes are lost.");
+        assertThat(status().why()).endsWith("There is 1 more fault.");
     }
 
     @Test
@@ -218,7 +227,7 @@ class ClusterControllerTest {
     }
 
     @Test
-    void aMajorityInOneZoneAndAnUnreachableVoterRaiseWarnings() {
+    void aMajorityInOneZoneIsAWarningAndAnUnreachableVoterAFault() {
         voters = List.of("m1", "m2", "m3");
         bench.seed.node("m2", NodeRole.MASTER).node("m3", NodeRole.MASTER);
         for (String master : voters) {
@@ -237,9 +246,10 @@ class ClusterControllerTest {
 
         voters.forEach(master -> node(master, NodeStatus.State.READY));
         unreachable = List.of("m2");
-        bench.pass(Duration.ofSeconds(6));
-        assertThat(status().warnings())
-                .containsExactly("2 of 3 votes are available: the cluster survives no further loss.");
+        bench.pass(Duration.ofSeconds(30));
+        assertThat(status().why())
+                .startsWith(
+                        "2 of 3 votes are available: the cluster survives no further loss. The vote of 'm2' is missing.");
     }
 
     private void zone(String node, String zone) {
@@ -268,7 +278,7 @@ class ClusterControllerTest {
         bench.pass(Duration.ofSeconds(60));
 
         assertThat(status().state()).isEqualTo(State.DEGRADED);
-        assertThat(status().warnings()).singleElement().asString().contains("24 h");
+        assertThat(status().why()).contains("24 h");
         assertThat(bench.store.view().revision()).isEqualTo(before);
 
         jump = Optional.empty();
@@ -356,7 +366,7 @@ class ClusterControllerTest {
                 .anyMatch(text -> text.startsWith("link0 is down, link1 is in use to reach 'm1', 'm2'."));
 
         metrics = List.of(sees("m1", "m2", true, true), sees("m2", "m1", true, true));
-        bench.pass(Duration.ofSeconds(6));
+        bench.pass(Duration.ofSeconds(30));
         assertThat(linkEvents()).containsExactly("ALARM link_down", "NOTICE link_up");
         assertThat(status().warnings()).noneMatch(text -> text.contains("link0"));
     }
