@@ -70,7 +70,8 @@ test("a split list is edited on its page, within the API's bounds", async ({
   await click(page, "Save");
   await expect(dialogOf(page)).toHaveCount(0);
   await expect(page.getByRole("main")).toContainText("bank.example, tax.example");
-  await click(page, "Remove");
+  await click(page, "Remove…");
+  await page.getByRole("dialog").getByRole("button", { name: "Remove", exact: true }).click();
   await expect(heading(page, "Routes")).toBeVisible();
 });
 

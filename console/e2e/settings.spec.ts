@@ -12,5 +12,6 @@ test("a token is shown once, then only its name", async ({ page, enter }) => {
   await expect(page.getByText(/^covey_/)).toHaveCount(0);
   await expect(page.getByRole("cell", { name: "backup", exact: true })).toBeVisible();
   await page.getByRole("button", { name: "Revoke backup" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Revoke", exact: true }).click();
   await expect(page.getByRole("cell", { name: "backup", exact: true })).toHaveCount(0);
 });

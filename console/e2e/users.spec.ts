@@ -68,3 +68,17 @@ test("users are imported from CSV and exported again", async ({ page, enter }) =
   await page.getByRole("menuitem", { name: "Export all as CSV" }).click();
   expect(await readFile(await (await download).path(), "utf8")).toContain("Зоя,true,5000,");
 });
+
+test("a form says what it cannot read, and outlasts a stray click", async ({ page, enter }) => {
+  await enter("/clusters/self/users?dialog=new-user");
+  await page.getByLabel("Name").fill("zoe");
+  await page.getByRole("textbox", { name: "Data limit" }).fill("1,000 GB");
+  await page.getByLabel("Last day", { exact: true }).clear();
+  await page.getByLabel("Last day", { exact: true }).pressSequentially("04");
+  await page.mouse.click(2, 2);
+  await page.getByRole("button", { name: "Create user" }).click();
+  await expect(page.getByRole("dialog").getByRole("alert")).toHaveText([
+    /read in two ways/,
+    /date is incomplete/,
+  ]);
+});

@@ -50,7 +50,7 @@ export function ConnectionBanner() {
 /** Any list may lack a resource while its stored row is unreadable. */
 function IncompleteLists() {
   const self = useItems("clusters").items.find((cluster) => cluster.self);
-  return self?.status.warnings.some((warning) => warning.includes("covey repair list")) ? (
+  return self?.conditions?.some(({ type }) => type === "unreadable_rows") ? (
     <Notice tone="bad" banner live title="Lists may be incomplete.">
       They leave out what has an <Link to="/settings/repair">unreadable row</Link>.
     </Notice>

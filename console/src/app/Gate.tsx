@@ -1,8 +1,9 @@
+import { warn } from "~/platform/ui/toasts";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { Suspense, lazy, useCallback, useMemo } from "react";
 import { call, setCsrf } from "~/platform/api/client";
 import { apiPath } from "~/platform/api/paths";
-import { ApiProblem } from "~/platform/api/problem";
+import { ApiProblem, asProblem } from "~/platform/api/problem";
 import type { Session } from "~/platform/api/types/work";
 import { LiveProvider } from "~/platform/live/LiveProvider";
 import { LogIn } from "~/cluster/login/LogIn";
@@ -15,11 +16,18 @@ const ChangePassword = lazy(() => import("~/cluster/login/ChangePassword"));
 const SetUpTotp = lazy(() => import("~/cluster/login/SetUpTotp"));
 
 const KEY = ["session"];
+const ROLE_CHECK_MILLIS = 10_000;
 
 /** Shows the login page, the forced password change or the console, depending on the session. */
 export function Gate() {
   const queries = useQueryClient();
-  const asked = useQuery({ queryKey: KEY, queryFn: currentSession, staleTime: Infinity });
+  const asked = useQuery({
+    queryKey: KEY,
+    queryFn: currentSession,
+    staleTime: Infinity,
+    // Another administrator can change the role.
+    refetchInterval: ({ state }) => (state.data ? ROLE_CHECK_MILLIS : false),
+  });
   const begun = useCallback(
     (session: Session) => {
       setCsrf(session.csrf);
@@ -38,10 +46,16 @@ export function Gate() {
     [session, ended, refresh],
   );
 
+  function logOut() {
+    call(apiPath("/v1/session"), { method: "DELETE" }).then(ended, (error: unknown) =>
+      warn("You are still logged in", asProblem(error).detail),
+    );
+  }
+
   if (asked.isPending) {
     return null;
   }
-  if (asked.isError) {
+  if (asked.isError && session === undefined) {
     return <NoAnswer problem={asked.error} onRetry={() => void asked.refetch()} />;
   }
   if (hold === null) {
@@ -50,14 +64,14 @@ export function Gate() {
   if (hold.session.mustChangePassword) {
     return (
       <Suspense>
-        <ChangePassword session={hold.session} onDone={begun} onCancel={ended} />
+        <ChangePassword session={hold.session} onDone={begun} onCancel={logOut} />
       </Suspense>
     );
   }
   if (hold.session.mustSetUpTotp) {
     return (
       <Suspense>
-        <SetUpTotp onDone={refresh} onCancel={ended} />
+        <SetUpTotp onDone={refresh} onCancel={logOut} />
       </Suspense>
     );
   }

@@ -10,7 +10,9 @@ test("the bell counts a problem for as long as its cause lasts", async ({
     page.getByRole("button", { name: `Notifications, ${name}`, exact: true });
   await enter("/clusters/self/plans");
   await bell("1 problem").click();
-  await expect(dialogOf(page).getByRole("link", { name: "Warsaw is failing" })).toBeVisible();
+  await expect(
+    dialogOf(page).getByRole("link", { name: "Inbound 'Warsaw' is not serving." }),
+  ).toBeVisible();
   await page.keyboard.press("Escape");
 
   for (let round = 0; round < 2; round += 1) {
@@ -22,7 +24,7 @@ test("the bell counts a problem for as long as its cause lasts", async ({
 
   await bell("1 problem").click();
   await expect(dialogOf(page)).toContainText(/Node 'ams-2' is lost[^']* 2 times/);
-  await dialogOf(page).getByRole("link", { name: "Warsaw is failing" }).click();
+  await dialogOf(page).getByRole("link", { name: "Inbound 'Warsaw' is not serving." }).click();
   await expect(page).toHaveURL(/inspect=inbound/);
   await expect(dialogOf(page)).toBeHidden();
 });

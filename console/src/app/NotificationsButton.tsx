@@ -1,3 +1,4 @@
+import { useItems } from "~/platform/live/hooks";
 import { Popover } from "@base-ui/react/popover";
 import { Bell } from "lucide-react";
 import { useState } from "react";
@@ -10,6 +11,8 @@ import { plural } from "~/platform/util/words";
 import { EventList } from "~/cluster/notifications/EventList";
 import { unreadOf, withoutRepeats } from "~/cluster/notifications/events";
 import styles from "./NotificationsButton.module.css";
+import { RunningList } from "./RunningList";
+import { useRunning } from "./useRunning";
 import { useSeen } from "~/cluster/notifications/seen";
 import { useEvents } from "~/cluster/notifications/useEvents";
 
@@ -27,12 +30,14 @@ export function NotificationsButton() {
       (c) => (c.tone === "bad" || c.tone === "warn") && c.kind !== "operation",
     ),
   );
-  const unread = unreadOf(events, seen);
+  const conditions = useItems("clusters").items.find(({ self }) => self)?.conditions ?? [];
+  const running = useRunning();
+  const unread = unreadOf(events, seen, conditions);
   const count = problems.length + unread.length;
   const alarm =
     problems.some((p) => p.tone === "bad") || unread.some((e) => e.severity === "alarm");
   const name = count === 0 ? "Notifications" : `Notifications, ${plural(count, "problem")}`;
-  const incidents = unreadOf(events, before);
+  const incidents = unreadOf(events, before, conditions);
   const latest = withoutRepeats(events).filter((e) => !incidents.some(({ id }) => id === e.id));
 
   function change(next: boolean) {
@@ -54,6 +59,7 @@ export function NotificationsButton() {
             icon={
               <>
                 <Bell size={16} />
+                {running.length > 0 ? <span className={styles["running"]} aria-hidden /> : null}
                 {count === 0 ? null : (
                   <span className={alarm ? styles["alarm"] : styles["count"]} aria-hidden>
                     {count}
@@ -76,7 +82,14 @@ export function NotificationsButton() {
             </div>
             {/* Focusable, so that the keyboard can scroll it. */}
             <section className={styles["list"]} aria-label="Problems and events" tabIndex={0}>
+              {running.length > 0 ? (
+                <>
+                  <h3 className={styles["part"]}>Running</h3>
+                  <RunningList items={running} />
+                </>
+              ) : null}
               <h3 className={styles["part"]}>
+                {" "}
                 {problems.length + incidents.length === 0
                   ? "Nothing needs attention"
                   : "Needs attention"}

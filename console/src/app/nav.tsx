@@ -26,15 +26,24 @@ export const SETTINGS: NavEntry = { to: "/settings", label: "Settings", icon: Se
 
 /** `own` marks tabs about this console's accounts, which are hidden for a linked cluster. */
 export const SETTINGS_TABS = [
-  { to: "/settings", label: "Password", own: true },
-  { to: "/settings/cluster", label: "Cluster" },
-  { to: "/settings/subscriptions", label: "Subscriptions" },
-  { to: "/settings/alerts", label: "Alerts" },
-  { to: "/settings/administrators", label: "Administrators", own: true },
+  { to: "/settings", label: "Password", topics: "second factor totp 2fa authenticator", own: true },
+  {
+    to: "/settings/cluster",
+    label: "Cluster",
+    topics: "name time zone address backup schedule single sign-on oidc shut down delete",
+  },
+  { to: "/settings/subscriptions", label: "Subscriptions", topics: "url logo branding" },
+  { to: "/settings/alerts", label: "Alerts", topics: "webhook telegram mail smtp syslog pager" },
+  {
+    to: "/settings/administrators",
+    label: "Administrators",
+    topics: "role reseller quota second factor",
+    own: true,
+  },
   { to: "/settings/tokens", label: "API tokens", own: true },
   { to: "/settings/join-strings", label: "Join strings" },
-  { to: "/settings/certificates", label: "Certificates" },
-  { to: "/settings/clouds", label: "Clouds" },
-  { to: "/settings/upgrade", label: "Upgrade" },
+  { to: "/settings/certificates", label: "Certificates", topics: "tls acme keys rotate" },
+  { to: "/settings/clouds", label: "Clouds", topics: "openstack" },
+  { to: "/settings/upgrade", label: "Upgrade", topics: "version rollback finalize" },
   { to: "/settings/audit", label: "Audit", own: true },
 ].filter((tab) => linked === undefined || !tab.own);

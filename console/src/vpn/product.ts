@@ -59,6 +59,7 @@ export const dialogs = {
   "user-link": about("users", () => import("./users/UserLink")),
   "user-traffic": about("users", () => import("./users/TrafficDialog")),
   "user-devices": about("users", () => import("./users/DevicesDialog")),
+  "reset-user": about("users", () => import("./users/ResetUser")),
   "revoke-user": about("users", () => import("./users/RevokeUser")),
   traffic: dialog(() => import("./users/TrafficDialog")),
   "import-panel": dialog(() => import("./panels/ImportPanel")),

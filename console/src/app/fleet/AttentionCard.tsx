@@ -1,3 +1,4 @@
+import { Since } from "~/platform/kinds/Conditions";
 import { ChevronRight, CircleCheck } from "lucide-react";
 import { Link } from "react-router";
 import { Advice } from "~/platform/navigation/Advice";
@@ -68,9 +69,9 @@ function row(concern: Concern) {
             {concern.title}
           </Link>
         )}
-        {concern.text ? (
+        {concern.text || concern.since ? (
           <p className={styles["text"]}>
-            <Advice text={concern.text} />
+            <Advice text={concern.text} /> {concern.since ? <Since time={concern.since} /> : null}
           </p>
         ) : null}
       </div>

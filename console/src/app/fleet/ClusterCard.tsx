@@ -54,7 +54,7 @@ export function ClusterCard(props: { cluster: Cluster }) {
           <Sparkline values={totals.traffic} slots={SAMPLES} width={480} height={56} />
         </div>
       </div>
-      <HeldClock warnings={status.warnings ?? []} />
+      {cluster.conditions?.some(({ type }) => type === "clock_jump") ? <HeldClock /> : null}
     </article>
   );
 }

@@ -32,6 +32,6 @@ testWith("busy")(
 
 testWith("viewer")("a viewer gets no first steps", async ({ page, enter }) => {
   await enter("/");
-  await expect(page.getByText("Warsaw is failing")).toBeVisible();
+  await expect(page.getByRole("link", { name: "Inbound 'Warsaw' is not serving." })).toBeVisible();
   await expect(page.getByText("First steps")).toBeHidden();
 });

@@ -9,14 +9,14 @@ import styles from "./ClusterCard.module.css";
 const SetClusterTime = lazy(() => import("~/cluster/settings/SetClusterTime"));
 
 /** Offers to set cluster time while it does not follow the active master's clock. */
-export function HeldClock(props: { warnings: readonly string[] }) {
+export function HeldClock() {
   const [open, setOpen] = useState(false);
   const reason = useWriteReason();
-  // A held clock always raises a warning, so a change of the warnings triggers a refetch.
+
   const { data: time, refetch } = useQuery({
-    queryKey: ["time", props.warnings],
+    queryKey: ["time"],
     queryFn: ({ signal }) => call(apiPath("time"), { signal }),
-    enabled: props.warnings.length > 0,
+
     gcTime: 0,
   });
   if (!time?.held) {

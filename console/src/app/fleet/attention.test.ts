@@ -1,21 +1,24 @@
 import { describe, expect, it } from "vitest";
+import type { HealthCondition } from "~/platform/api/schema";
 import type { Operation } from "~/platform/api/types/work";
-import { inbound, joinRequest, joinString, linkedCluster, node, route } from "~/test/fixtures";
+import { joinRequest, joinString, linkedCluster, node } from "~/test/fixtures";
 import { concernsOf, groupsOf } from "./attention";
 
 const now = Date.parse("2026-05-04T12:00:00Z");
-const none = {
-  clusters: [],
-  nodes: [],
-  inbounds: [],
-  routes: [],
-  splitLists: [],
-  instances: [],
-  volumes: [],
-  events: [],
-  operations: [],
-  strings: [],
-};
+const none = { clusters: [], nodes: [], operations: [], strings: [] };
+
+function condition(
+  subject: string,
+  impact: HealthCondition["impact"],
+  planned = false,
+): HealthCondition {
+  const texts = { message: `${subject} is down.`, cause: "Why.", remedy: "How." };
+  return { type: "down", impact, subject, name: "", since: "", planned, ...texts };
+}
+
+function own(...conditions: HealthCondition[]) {
+  return { ...none, clusters: [{ ...linkedCluster("own", "Degraded"), self: true, conditions }] };
+}
 
 function operation(id: string, state: Operation["status"]["state"], createdAt: string): Operation {
   return {
@@ -38,19 +41,17 @@ function operation(id: string, state: Operation["status"]["state"], createdAt: s
 describe("what needs attention", () => {
   it("is empty for a healthy cluster", () => {
     const voters = ["a", "b", "c"].map((n) => node(n, { voter: true }));
-    const well = { ...route("r"), status: { inbounds: 1, live: 1 } };
-    expect(concernsOf({ ...none, nodes: voters, routes: [well] }, now)).toEqual([]);
+    expect(concernsOf({ ...own(), nodes: voters }, now)).toEqual([]);
   });
 
-  it("names a lost server once, not its inbounds too", () => {
-    const gone = node("w", {
-      status: { state: "Lost", since: "", why: "No word.", version: "", warnings: [] },
+  it("shows each condition with its cause and its remedy, and leads to its subject", () => {
+    const [found] = concernsOf(own(condition("exit/e", "fault")), now);
+    expect(found).toMatchObject({
+      tone: "bad",
+      title: "exit/e is down.",
+      text: "Why. How.",
+      to: "/clusters/self/routes/exits/e",
     });
-    const its = inbound("i", "w", "", {
-      status: { state: "Unavailable", why: "", observedGeneration: 1 },
-    });
-    const found = concernsOf({ ...none, nodes: [gone], inbounds: [its] }, now);
-    expect(found.map((c) => [c.tone, c.title])).toEqual([["bad", "w is lost"]]);
   });
 
   it("names a linked cluster that is unreachable, and no healthy or archived one", () => {
@@ -64,24 +65,21 @@ describe("what needs attention", () => {
   });
 
   it("folds three or more problems of one kind into one row", () => {
-    const status = { state: "Failed" as const, why: "", observedGeneration: 1 };
     const rows = (count: number) => {
-      const inbounds = Array.from({ length: count }, (_, i) =>
-        inbound(`i${i}`, "w", "", { status }),
-      );
-      return groupsOf(concernsOf({ ...none, inbounds }, now)).map((group) => group.title);
+      const all = Array.from({ length: count }, (_, i) => condition(`inbound/${i}`, "fault"));
+      return groupsOf(concernsOf(own(...all), now)).map((group) => group.title);
     };
-    expect(rows(2)).toEqual(["i0 is failing", "i1 is failing"]);
-    expect(rows(150)).toEqual(["150 inbounds do not serve"]);
+    expect(rows(2)).toEqual(["inbound/0 is down.", "inbound/1 is down."]);
+    expect(rows(150)).toEqual(["150 problems with inbounds"]);
   });
 
-  it("puts the worst first", () => {
-    const warned = node("w", {
-      status: { state: "Ready", since: "", warnings: ["Clock."], why: "", version: "" },
-    });
-    const dead = { ...route("r"), status: { inbounds: 2, live: 0 } };
-    const found = concernsOf({ ...none, nodes: [warned], routes: [dead] }, now);
-    expect(found.map((c) => c.tone)).toEqual(["bad", "warn"]);
+  it("puts the worst first, and does not take planned work for a problem", () => {
+    const all = own(
+      condition("node/a", "fault", true),
+      condition("node/b", "warning"),
+      condition("route/r", "fault"),
+    );
+    expect(concernsOf(all, now).map((c) => c.tone)).toEqual(["bad", "warn", "busy"]);
   });
 
   it("forgets a failed operation after a day, or when it was tried again", () => {

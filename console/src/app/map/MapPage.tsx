@@ -16,6 +16,7 @@ import { Inspector } from "./Inspector";
 import { InboundMenu } from "~/vpn/inbounds/InboundMenu";
 import { MapBar } from "./MapBar";
 import styles from "./MapPage.module.css";
+import { MapFaults } from "./MapFaults";
 import { MapList } from "./MapList";
 import { textsOf } from "./texts";
 import { useTopology } from "./useTopology";
@@ -66,6 +67,7 @@ export default function MapPage() {
             reason={reason}
             onShow={show}
           />
+          <MapFaults />
           {bare ? <EmptyCluster reason={reason} onShow={show} /> : null}
           {list ? (
             <MapList topology={topology} texts={texts} />

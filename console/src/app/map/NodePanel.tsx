@@ -18,7 +18,7 @@ import { NodeActions } from "~/cluster/servers/NodeActions";
 import { NodeCharts } from "~/cluster/servers/NodeCharts";
 import { NodeClaims } from "~/cluster/servers/NodeClaims";
 import { NodeLinks } from "~/cluster/servers/NodeLinks";
-import { NodeWorkloads } from "~/cluster/servers/NodeWorkloads";
+import { DrainProgress, NodeWorkloads } from "~/cluster/servers/NodeWorkloads";
 import styles from "~/platform/ui/panel.module.css";
 
 export function NodePanel(props: { node: Node; inbounds: readonly Inbound[] }) {
@@ -65,12 +65,7 @@ export function NodeWarnings(props: { node: Node }) {
       {hasProblem ? (
         <Notice tone={status.state === "Lost" ? "bad" : "info"}>{status.why}</Notice>
       ) : null}
-      {availability === "drained" ? (
-        <Notice tone="warn">
-          Drained: connected users stay, new ones are sent elsewhere. Movable instances are
-          rescheduled.
-        </Notice>
-      ) : null}
+      {availability === "drained" ? <DrainProgress node={props.node} /> : null}
       {warnings.map((warning) => (
         <Notice key={warning} tone={warning === props.node.degraded ? "bad" : "warn"}>
           {warning}

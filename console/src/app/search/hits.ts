@@ -5,6 +5,8 @@ export interface Hit {
   id: string;
   name: string;
   /** Shown beside the name, and searched too. */
+  /** Further words that find it, and are not shown. */
+  topics?: string | undefined;
   detail?: string;
   to: string;
   /** Whether `to` is a linked cluster's page, which is outside this router. */
@@ -21,8 +23,8 @@ export function bestOf(candidates: readonly Hit[], query: string): Hit[] {
   const words = text.split(/\s+/);
   const counts = new Map<string, number>();
   return candidates
-    .filter(({ name, detail = "", id, kind }) => {
-      const known = `${name} ${detail}`.toLowerCase();
+    .filter(({ name, detail = "", topics = "", id, kind }) => {
+      const known = `${name} ${detail} ${topics}`.toLowerCase();
       const contains = (word: string) => known.includes(word);
       // "node fra" narrows by kind, but "node" alone does not list every node.
       const narrows = (word: string) => contains(word) || word === kind.toLowerCase();

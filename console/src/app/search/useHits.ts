@@ -51,7 +51,8 @@ export function useHits(query: string): { hits: Hit[]; busy: boolean; failed: bo
 
 function pageHits(reseller: boolean): Hit[] {
   const pages = reseller ? SALES : [...(linked === undefined ? [FLEET] : []), ...CLUSTER];
-  const as = (kind: string) => (each: { to: string; label: string }) => ({
+  const as = (kind: string) => (each: { to: string; label: string; topics?: string }) => ({
+    topics: each.topics,
     kind,
     id: each.to,
     name: each.label,

@@ -13,6 +13,7 @@ test("an administrator is added with a generated password, then removed", async 
   await page.getByRole("button", { name: "I have saved it" }).click();
   await page.getByRole("button", { name: "Actions for noor" }).click();
   await page.getByRole("menuitem", { name: "Remove" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Remove", exact: true }).click();
   await expect(page.getByRole("cell", { name: "noor", exact: true })).toHaveCount(0);
   await page.getByRole("button", { name: "Actions for admin" }).click();
   await expect(page.getByRole("menuitem", { name: /Remove/ })).toHaveAttribute(

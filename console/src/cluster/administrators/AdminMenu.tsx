@@ -1,47 +1,38 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { Gauge, KeyRound, ShieldCheck, Trash2 } from "lucide-react";
 import { useState } from "react";
-import { call, newRequestId } from "~/platform/api/client";
+import { call } from "~/platform/api/client";
 import { apiPath } from "~/platform/api/paths";
-import { asProblem } from "~/platform/api/problem";
+import { Confirm, type Question } from "~/platform/forms/Confirm";
 import type { Admin } from "~/platform/api/types/work";
 import { useSession } from "~/platform/session/session";
 import { useWriteReason } from "~/platform/session/useWriteReason";
 import { ActionsMenu } from "~/platform/kinds/ItemActions";
 import { MenuItem, MenuLine } from "~/platform/ui/Menu";
-import { showToast, warn } from "~/platform/ui/toasts";
 import { EditQuota } from "./EditQuota";
 import { NewPassword } from "./NewAdmin";
 import { ROLE_CHOICES } from "./roleChoices";
 
 export function AdminMenu({ item: admin }: { item: Admin }) {
+  const { name } = admin;
   const me = useSession().session.admin;
   const queries = useQueryClient();
   const [password, setPassword] = useState<string>();
   const [editsQuota, setEditsQuota] = useState(false);
-  const again = () => queries.invalidateQueries({ queryKey: ["list", apiPath("/v1/admins")] });
-  const own = admin.name === me ? "This is you. Ask another administrator." : undefined;
+  const [question, ask] = useState<Question>();
+  const own = name === me ? "This is you. Ask another administrator." : undefined;
   const reason = useWriteReason() ?? own;
   const localReason = reason ?? (admin.oidc ? "The provider decides this." : undefined);
 
-  async function attempt(done: string, work: () => Promise<unknown>) {
-    try {
-      await work();
-      showToast(done);
-      void again();
-    } catch (error) {
-      warn(`${admin.name} is unchanged`, asProblem(error).detail);
-    }
-  }
-
-  function closeQuota() {
+  function close() {
     setEditsQuota(false);
-    void again();
+    ask(undefined);
+    void queries.invalidateQueries({ queryKey: ["list", apiPath("/v1/admins")] });
   }
 
   return (
     <>
-      <ActionsMenu name={admin.name}>
+      <ActionsMenu name={name}>
         {admin.role === "reseller" ? (
           <MenuItem icon={<Gauge size={14} />} reason={reason} onSelect={() => setEditsQuota(true)}>
             Set quota…
@@ -52,55 +43,71 @@ export function AdminMenu({ item: admin }: { item: Admin }) {
             key={role.value}
             icon={<ShieldCheck size={14} />}
             reason={localReason}
-            onSelect={() =>
-              void attempt(`${admin.name} is ${role.value} now`, () =>
-                call(apiPath("/v1/admins/{admin}", admin.name), {
-                  method: "PATCH",
-                  body: { role: role.value },
-                  requestId: newRequestId(),
-                }),
-              )
-            }
+            onSelect={() => ask(roleChange(name, role))}
           >
-            Change role to {role.value}
+            Change role to {role.value}…
           </MenuItem>
         ))}
         <MenuItem
           icon={<KeyRound size={14} />}
           reason={localReason}
-          onSelect={() =>
-            void attempt(`${admin.name} has a new password`, async () => {
-              const answer = await call(apiPath("/v1/admins/{admin}:reset", admin.name), {
-                method: "POST",
-                requestId: newRequestId(),
-              });
-              setPassword(answer.password);
-            })
-          }
+          onSelect={() => ask(reset(admin, setPassword))}
         >
-          {admin.totp ? "Reset password and second factor" : "Make a new password"}
+          {admin.totp ? "Reset password and second factor…" : "Make a new password…"}
         </MenuItem>
         <MenuLine />
         <MenuItem
           icon={<Trash2 size={14} />}
           danger
           reason={reason}
-          onSelect={() =>
-            void attempt(`${admin.name} may no longer log in`, () =>
-              call(apiPath("/v1/admins/{admin}", admin.name), {
-                method: "DELETE",
-                requestId: newRequestId(),
-              }),
-            )
-          }
+          onSelect={() => ask(removal(name))}
         >
-          Remove with their tokens
+          Remove with their tokens…
         </MenuItem>
       </ActionsMenu>
-      {editsQuota ? <EditQuota admin={admin} onClose={closeQuota} /> : null}
-      {password === undefined ? null : (
-        <NewPassword name={admin.name} password={password} onClose={() => setPassword(undefined)} />
+      {editsQuota ? <EditQuota admin={admin} onClose={close} /> : null}
+      {question ? <Confirm {...question} onClose={close} /> : null}
+      {password === undefined || question ? null : (
+        <NewPassword name={name} password={password} onClose={() => setPassword(undefined)} />
       )}
     </>
   );
+}
+
+function roleChange(name: string, role: (typeof ROLE_CHOICES)[number]): Question {
+  return {
+    title: `Change the role of ${name} to ${role.value}`,
+    text: `${role.label}: ${role.hint}. The change holds at once, also for their open sessions.`,
+    submit: "Change role",
+    done: `${name} is ${role.value} now`,
+    run: (requestId) =>
+      call(apiPath("/v1/admins/{admin}", name), {
+        method: "PATCH",
+        body: { role: role.value },
+        requestId,
+      }),
+  };
+}
+
+function reset({ name, totp }: Admin, show: (password: string | undefined) => void): Question {
+  return {
+    title: `Reset the login of ${name}`,
+    text: `Their password ${totp ? "and their second factor stop" : "stops"} working, and they are logged out. You get a temporary password for them.`,
+    submit: "Reset",
+    done: `${name} has a new password`,
+    run: (requestId) =>
+      call(apiPath("/v1/admins/{admin}:reset", name), { method: "POST", requestId }).then(
+        (answer) => show(answer.password),
+      ),
+  };
+}
+
+function removal(name: string): Question {
+  return {
+    title: `Remove ${name}`,
+    text: "They can no longer log in, and their tokens stop working. This cannot be undone.",
+    submit: "Remove",
+    done: `${name} may no longer log in`,
+    run: (requestId) => call(apiPath("/v1/admins/{admin}", name), { method: "DELETE", requestId }),
+  };
 }

@@ -5,7 +5,7 @@ import { byId } from "~/platform/forms/choices";
 import { COUNT_OR_NONE, DATA_LIMIT } from "~/platform/forms/codecs";
 import { FormDialog } from "~/platform/forms/FormDialog";
 import { useAction } from "~/platform/forms/useAction";
-import { useForm } from "~/platform/forms/useForm";
+import { useEnclosingForm, useForm } from "~/platform/forms/useForm";
 import type { Closes } from "~/platform/kinds/kind";
 import { useList } from "~/platform/live/useList";
 import { bytes } from "~/platform/util/bytes";
@@ -14,7 +14,6 @@ import { plural } from "~/platform/util/words";
 /** Changes what a reseller may hand out. */
 export function EditQuota(props: Closes & { admin: Admin }) {
   const { admin } = props;
-  const plans = useList(apiPath("plans")).items ?? [];
   const form = useForm("UpdateAdminRequest", admin);
   const action = useAction(sender("PATCH", apiPath("/v1/admins/{admin}", admin.id)), props.onClose);
 
@@ -31,6 +30,16 @@ export function EditQuota(props: Closes & { admin: Admin }) {
       form={form}
       onClose={props.onClose}
     >
+      <QuotaFields />
+    </FormDialog>
+  );
+}
+
+export function QuotaFields() {
+  const form = useEnclosingForm<"UpdateAdminRequest">();
+  const plans = useList(apiPath("plans")).items ?? [];
+  return (
+    <>
       <form.Text name="maxUsers" label="Users" as={COUNT_OR_NONE} placeholder="No limit" />
       <form.Text
         name="maxDataBytes"
@@ -46,6 +55,6 @@ export function EditQuota(props: Closes & { admin: Admin }) {
         all="Any plan, and any settings"
         choices={byId(plans)}
       />
-    </FormDialog>
+    </>
   );
 }

@@ -1,3 +1,4 @@
+import { QuotaFields } from "./EditQuota";
 import { useState } from "react";
 import { sender } from "~/platform/api/client";
 import { apiPath } from "~/platform/api/paths";
@@ -30,6 +31,7 @@ export function NewAdmin({ onClose }: Closes) {
     >
       <form.Text name="name" label="Name" autoCapitalize="none" />
       <form.Select name="role" label="Role" choices={ROLE_CHOICES} />
+      {form.values.role === "reseller" ? <QuotaFields /> : null}
       <form.Text
         name="password"
         label="Password"

@@ -1,6 +1,6 @@
 import { apiPath } from "~/platform/api/paths";
 import type { Token } from "~/platform/api/types/work";
-import { removeAtOnce } from "~/platform/kinds/kind";
+import { removeConfirmed } from "~/platform/kinds/kind";
 import { kindPages } from "~/platform/kinds/kindPages";
 import { useList } from "~/platform/live/useList";
 import { day } from "~/platform/util/time";
@@ -25,8 +25,9 @@ export const { List: Tokens, Item } = kindPages<Token>({
   ],
   create: { label: "New token", form: NewToken },
   actions: [
-    removeAtOnce(
+    removeConfirmed(
       (id) => apiPath("/v1/tokens/{token}", id),
+      "Programs that use it lose their access at once. This cannot be undone.",
       "Revoke",
       ({ name }) => `Token ${name} is revoked`,
     ),

@@ -4,15 +4,14 @@ import { call, sender } from "~/platform/api/client";
 import { apiPath } from "~/platform/api/paths";
 import { useWriteReason } from "~/platform/session/useWriteReason";
 import { FormDialog } from "~/platform/forms/FormDialog";
-import { FormProblem } from "~/platform/forms/FormProblem";
-import { useAction } from "~/platform/forms/useAction";
+import { Confirm, type Question } from "~/platform/forms/Confirm";
+
 import { useOperation } from "~/platform/operations/useOperation";
 import { useList } from "~/platform/live/useList";
 import { Button } from "~/platform/ui/Button";
 import { Card, CardHead } from "~/platform/ui/Card";
 import { Notice } from "~/platform/ui/Notice";
 import { Head, TableFrame, tableStyles as t } from "~/platform/ui/Table";
-import { showToast } from "~/platform/ui/toasts";
 import { exact } from "~/platform/util/time";
 import { ListState } from "~/platform/kinds/ListState";
 import styles from "~/platform/ui/settings.module.css";
@@ -43,10 +42,19 @@ const ROTATIONS = {
   },
 };
 
+const REPLACE_KEYS: Question = {
+  title: "Replace all keys",
+  text: "Every node makes a new key and gets a new certificate. The old ones are revoked.",
+  submit: "Replace the keys",
+  done: "The nodes replace their keys",
+  run: (requestId) =>
+    call(apiPath("certificates:rotate"), { method: "POST", body: { what: "nodes" }, requestId }),
+};
+
 /** Lists the certificates with their expiry, and starts rotations. */
 export function Certificates() {
   const { items, error } = useList(apiPath("certificates"));
-  const rotate = useAction(start, () => showToast("The nodes replace their keys"));
+  const [replacing, setReplacing] = useState(false);
   const [rotating, setRotating] = useState<keyof typeof ROTATIONS>();
   const reason = useWriteReason();
   return (
@@ -64,17 +72,17 @@ export function Certificates() {
             </Button>
             <Button
               icon={<KeyRound size={15} />}
-              busy={rotate.busy}
               reason={reason}
-              onClick={() => void rotate.run(undefined)}
+              onClick={() => setReplacing(true)}
             >
-              Replace all keys
+              {" "}
+              Replace all keys…
             </Button>
           </div>
         }
       />
       {rotating ? <Rotate what={rotating} onClose={() => setRotating(undefined)} /> : null}
-      <FormProblem problem={rotate.problem} onAgain={() => void rotate.again()} />
+      {replacing ? <Confirm {...REPLACE_KEYS} onClose={() => setReplacing(false)} /> : null}
       <ListState items={items} error={error} empty="No node has presented its certificate yet.">
         {(all) => (
           <TableFrame label="Certificates">
@@ -116,12 +124,4 @@ function Rotate({ what, onClose }: { what: keyof typeof ROTATIONS; onClose(): vo
       <Notice tone="warn">{notice}</Notice>
     </FormDialog>
   );
-}
-
-function start(_: undefined, requestId: string) {
-  return call(apiPath("certificates:rotate"), {
-    method: "POST",
-    body: { what: "nodes" },
-    requestId,
-  });
 }

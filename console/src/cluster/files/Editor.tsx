@@ -6,7 +6,7 @@ import { Notice } from "~/platform/ui/Notice";
 import { showToast } from "~/platform/ui/toasts";
 import { type Entry, useWrite } from "./api";
 import { Diff } from "./Diff";
-import { useDraft } from "./drafts";
+import { useDraft } from "~/platform/forms/useDraft";
 import styles from "./FilesPage.module.css";
 import { encode } from "./text";
 

@@ -1,4 +1,5 @@
-import { useState } from "react";
+import { useDraft } from "~/platform/forms/useDraft";
+import { useEffect, useState } from "react";
 import { call, sender } from "~/platform/api/client";
 import { apiPath } from "~/platform/api/paths";
 import type { Firewall, FirewallPlan } from "~/platform/api/schema";
@@ -17,12 +18,15 @@ import { useRefresh } from "./useFirewall";
 /** Edits the configuration. A change is applied only after its plan was shown. */
 export function RulesEditor({ firewall }: { firewall: Firewall }) {
   // The draft outlives a rollback, so that it can be corrected.
-  const [draft, setDraft] = useState<{ text: string; baseVersion: string }>();
-  if (draft?.text === firewall.text) {
-    setDraft(undefined);
-  }
+  const [draft, setDraft] = useDraft("firewall rules");
+  const applied = draft?.text === firewall.text;
+  useEffect(() => {
+    if (applied) {
+      setDraft(undefined);
+    }
+  });
   const text = firewall.pending?.text ?? draft?.text ?? firewall.text;
-  const baseVersion = draft?.baseVersion ?? firewall.version;
+  const baseVersion = draft?.digest ?? firewall.version;
   const [reviewed, setReviewed] = useState<{ text: string; plan: FirewallPlan }>();
   const plan = reviewed?.text === text ? reviewed.plan : undefined;
   const force = plan !== undefined && plan.blockers.length > 0;
@@ -37,6 +41,12 @@ export function RulesEditor({ firewall }: { firewall: Firewall }) {
   const reason =
     useWriteReason() ??
     (firewall.pending ? "Confirm or roll back the pending change first." : undefined);
+  function keepEdits() {
+    setDraft({ text, digest: firewall.version });
+    setReviewed(undefined);
+    apply.clear();
+  }
+
   return (
     <Card>
       <CardHead
@@ -57,8 +67,30 @@ export function RulesEditor({ firewall }: { firewall: Firewall }) {
           mono
           rows={12}
           value={text}
-          onChange={(next) => setDraft({ text: next, baseVersion })}
+          onChange={(next) => setDraft({ text: next, digest: baseVersion })}
         />
+        {draft && !applied && baseVersion !== firewall.version ? (
+          <>
+            <Notice
+              tone="warn"
+              title="The rules were changed while you edited them."
+              action={
+                <Button size="small" onClick={keepEdits}>
+                  Keep my edits
+                </Button>
+              }
+            >
+              Take what you need from the present rules below. Applying your edits replaces them.
+            </Notice>
+            <TextArea
+              label="Present rules"
+              mono
+              rows={8}
+              value={firewall.text}
+              onChange={() => {}}
+            />
+          </>
+        ) : null}
         {plan ? <PlanResult plan={plan} /> : null}
         <FormProblem problem={apply.problem} onAgain={() => void apply.again()} />
         <div className={styles["buttons"]}>

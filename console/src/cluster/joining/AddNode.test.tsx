@@ -165,6 +165,7 @@ test("a join string is revoked in the settings", async ({ page, enter, cluster }
   await expect(asking(page, "node-9")).toBeVisible();
   await page.goto("/settings/join-strings");
   await page.getByRole("button", { name: "Revoke" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Revoke", exact: true }).click();
   await expect(page.getByText("None is open: nobody can join now.")).toBeVisible();
 });
 

@@ -60,6 +60,7 @@ export function Connect({ purpose, onClose }: { purpose: Purpose; onClose(): voi
       <HostKey
         host={sent.server.host}
         hostKey={hostKey}
+        type={action.problem?.text("hostKeyType") ?? ""}
         busy={action.busy}
         onBack={action.clear}
         onClose={onClose}

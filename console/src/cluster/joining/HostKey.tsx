@@ -10,6 +10,8 @@ import styles from "./HostKey.module.css";
 export function HostKey(props: {
   host: string;
   hostKey: string;
+  /** As in the name of its file on the server, such as ed25519. */
+  type: string;
   busy: boolean;
   onBack(): void;
   onClose(): void;
@@ -18,7 +20,7 @@ export function HostKey(props: {
   return (
     <Dialog
       title="Is this your server?"
-      description={`${props.host} presents this host key.`}
+      description={`${props.host} presents this ${props.type} host key.`}
       onClose={props.onClose}
     >
       <DialogBody>
@@ -30,7 +32,10 @@ export function HostKey(props: {
           <p className={styles["text"]}>
             Compare it with the key on the server, for example in your provider's rescue console:
           </p>
-          <CopyLine name="Copy command" text="ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub" />
+          <CopyLine
+            name="Copy command"
+            text={`ssh-keygen -lf /etc/ssh/ssh_host_${props.type}_key.pub`}
+          />
           <Notice tone="info">
             If they differ, someone may be intercepting the connection to steal the password.
           </Notice>

@@ -2,7 +2,7 @@ import { apiPath } from "~/platform/api/paths";
 import type { JoinString } from "~/platform/api/types/cluster";
 import { approvalOf, askedWith, rolesOf, waiting } from "./joining";
 import { JoinRequests } from "./JoinRequests";
-import { type ListedKind, removeAtOnce } from "~/platform/kinds/kind";
+import { type ListedKind, removeConfirmed } from "~/platform/kinds/kind";
 import { KindList } from "~/platform/kinds/KindList";
 import { itemPage } from "~/platform/kinds/kindPages";
 import { type Listed, useStreamed } from "~/platform/live/useList";
@@ -30,8 +30,9 @@ const JOIN_STRINGS: ListedKind<JoinString> = {
   ],
   create: { label: "Join with a command", scope: "topology", dialog: "join" },
   actions: [
-    removeAtOnce(
+    removeConfirmed(
       (id) => apiPath("join-strings/{joinString}", id),
+      "No further server can join with it. Those that have joined stay.",
       "Revoke",
       () => "The join string is revoked",
     ),

@@ -10,7 +10,7 @@ import { REQUIRED } from "~/platform/forms/request";
 import { usePost } from "~/platform/forms/useCreate";
 import { usePatch } from "~/platform/forms/useEdit";
 import { useEditForm, useEnclosingForm, useForm } from "~/platform/forms/useForm";
-import { type Closes, editAction, removeAtOnce } from "~/platform/kinds/kind";
+import { type Closes, editAction, removeConfirmed } from "~/platform/kinds/kind";
 import { kindPages } from "~/platform/kinds/kindPages";
 import { useList } from "~/platform/live/useList";
 import { FieldRow } from "~/platform/ui/Field";
@@ -37,7 +37,7 @@ export const { List: Webhooks, Item } = kindPages<Webhook>({
   actions: [
     { label: "Send a test event", icon: Send, run: sendTest },
     editAction(EditWebhook),
-    removeAtOnce((id) => apiPath("webhooks/{webhook}", id)),
+    removeConfirmed((id) => apiPath("webhooks/{webhook}", id)),
   ],
 });
 

@@ -1,47 +1,41 @@
+import type { HealthCondition } from "~/platform/api/schema";
 import type { Event } from "~/platform/api/types/work";
 
-/**
- * Events about a state that `concernsOf` reads from the resource itself, or that leave nothing
- * to repair. Every other reason, also a new one, counts until it is read.
- */
-const ENDS_WITH_ITS_CAUSE: ReadonlySet<string> = new Set([
-  "clock_offset",
-  "cluster_state",
-  "cluster_warning",
+/** Warnings that leave nothing to repair. Every other reason, also a new one, counts. */
+const HARMLESS: ReadonlySet<string> = new Set([
   "core_overloaded",
   "core_restarted",
-  "degraded",
-  "disk_full",
-  "disk_low",
-  "dns_name",
-  "inbound_failed",
-  "inbound_unreachable",
   "instance_exited",
-  "instance_failed",
   "instance_moved",
-  "instance_blocked",
-  "instance_replaced",
-  "link_down",
   "master_swap",
-  "node_lost",
-  "node_slow",
-  "split_list_failed",
   "usage_gap",
-  "virtual_ip",
-  "volume_blocked",
-  "volume_degraded",
-  "volume_failed",
 ]);
 
 /** An event, and how often the same was said. */
 export type CountedEvent = Event & { times?: number };
 
-/** The newest unread warning or alarm of each reason that no lasting state shows. */
-export function unreadOf(newestFirst: readonly Event[], seen: string): CountedEvent[] {
+/**
+ * The newest unread warning or alarm of each reason and subject. One that announces a condition is
+ * left out: the condition counts while it lasts.
+ */
+export function unreadOf(
+  newestFirst: readonly Event[],
+  seen: string,
+  conditions: readonly Pick<HealthCondition, "type" | "subject">[],
+): CountedEvent[] {
+  const ofConditions = new Set([
+    ...conditions.map(({ type, subject }) => `${type} ${subject}`),
+    ...newestFirst.flatMap((e) => (e.resolves ? `${e.resolves} ${e.subject}` : [])),
+  ]);
+  const keyOf = (e: Event) => `${e.reason} ${e.subject}`;
   const unread = newestFirst.filter(
-    (e) => e.createdAt > seen && e.severity !== "notice" && !ENDS_WITH_ITS_CAUSE.has(e.reason),
+    (e) =>
+      e.createdAt > seen &&
+      e.severity !== "notice" &&
+      !HARMLESS.has(e.reason) &&
+      !ofConditions.has(keyOf(e)),
   );
-  return fold(unread, (e) => `${e.severity} ${e.reason}`);
+  return fold(unread, keyOf);
 }
 
 /** Keeps the newest of the events that say the same. */

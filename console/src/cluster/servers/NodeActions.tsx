@@ -78,7 +78,8 @@ export function NodeActions(props: { node: Node }) {
       showToast(
         next.availability === "active"
           ? `${next.name} takes users again`
-          : `${next.name} is drained`,
+          : `${next.name} takes nothing new`,
+        next.availability === "active" ? undefined : "Its panel shows what has yet to move.",
       );
     },
     [store],

@@ -1,3 +1,6 @@
+import { useItems } from "~/platform/live/hooks";
+import { Notice } from "~/platform/ui/Notice";
+import { useSettled } from "~/platform/util/useSettled";
 import { useQuery } from "@tanstack/react-query";
 import { call } from "~/platform/api/client";
 import { apiPath } from "~/platform/api/paths";
@@ -6,15 +9,46 @@ import { Fact, Facts } from "~/platform/ui/Facts";
 import { More } from "~/platform/ui/More";
 import styles from "~/platform/ui/panel.module.css";
 
-/** What a node runs, and what each operation on the node does to it. */
-export function NodeWorkloads(props: { node: Node }) {
-  const { id, revision } = props.node;
-  const { data } = useQuery({
-    queryKey: ["workloads", id, revision],
+const SETTLED_MILLIS = 300;
+
+/** The master's list of what a node runs. It is read again when anything in it may have changed. */
+function useWorkloads({ id, revision }: Node) {
+  const here = [
+    ...useItems("instances").items.filter(({ status }) => status.node === id),
+    ...useItems("inbounds").items.filter(({ node }) => node === id),
+    ...useItems("volumes").items,
+    ...useItems("clusters").items,
+  ];
+  const changes = useSettled(here.map((each) => each.revision).join(), SETTLED_MILLIS);
+  return useQuery({
+    queryKey: ["workloads", id, revision, changes],
     queryFn: ({ signal }) => call(apiPath("nodes/{node}/workloads", id), { signal }),
+    placeholderData: (last, query) => (query?.queryKey[1] === id ? last : undefined),
     gcTime: 0,
     retry: false,
-  });
+  }).data;
+}
+
+/** Says whether a node's drain is complete. */
+export function DrainProgress({ node }: { node: Node }) {
+  const leaving = useWorkloads(node)?.items.flatMap((workload) => workload.leaving);
+  if (leaving === undefined) {
+    return null;
+  }
+  return leaving.length > 0 ? (
+    <Notice tone="warn" title="The drain is not complete.">
+      Still on this node: {leaving.join(", ")}. Each moves once another worker has room for it.
+    </Notice>
+  ) : (
+    <Notice tone="warn">
+      Drained: connected users stay, new ones are sent elsewhere. All that can move has moved.
+    </Notice>
+  );
+}
+
+/** What a node runs, and what each operation on the node does to it. */
+export function NodeWorkloads(props: { node: Node }) {
+  const data = useWorkloads(props.node);
   return data === undefined || data.items.length === 0 ? null : (
     <section className={styles["section"]}>
       <h3>What happens to its workloads</h3>

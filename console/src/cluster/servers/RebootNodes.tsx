@@ -1,3 +1,5 @@
+import { byId } from "~/platform/forms/choices";
+import { useItems } from "~/platform/live/hooks";
 import { useQuery } from "@tanstack/react-query";
 import { callUnchecked, sender } from "~/platform/api/client";
 import { apiPath } from "~/platform/api/paths";
@@ -12,9 +14,21 @@ import { Skeleton } from "~/platform/ui/Skeleton";
 
 /** Shows the plan for rebooting one server or all of them, and starts that. */
 export default function RebootNodes({ item, onClose }: { item: Node; onClose(): void }) {
-  const form = useLocalForm({ all: false, update: false, ifNeeded: false });
+  const form = useLocalForm({
+    all: false,
+    update: false,
+    ifNeeded: false,
+    skip: [] as readonly string[],
+  });
+  const away = useItems("nodes").items.filter((node) => node.status.state !== "Ready");
   const { all, update, ifNeeded } = form.values;
-  const body = { all, nodes: all ? [] : [item.id], update, ifNeeded };
+  const body = {
+    all,
+    nodes: all ? [] : [item.id],
+    update,
+    ifNeeded,
+    skip: all ? [...form.values.skip] : [],
+  };
   const path = apiPath("nodes:reboot");
   const plan = useQuery({
     queryKey: ["plan", path, body],
@@ -39,6 +53,9 @@ export default function RebootNodes({ item, onClose }: { item: Node; onClose(): 
       onClose={onClose}
     >
       <form.Check name="all" label="All servers" />
+      {all && away.length > 0 ? (
+        <form.Checks name="skip" label="Servers to leave out" choices={byId(away)} />
+      ) : null}
       <form.Check name="update" label="Install the distribution's updates first" />
       <form.Check name="ifNeeded" label="Only where an update needs it" />
       {plan.isPending ? <Skeleton rows={2} /> : null}

@@ -1,3 +1,5 @@
+import { byId } from "~/platform/forms/choices";
+import { useItems } from "~/platform/live/hooks";
 import { useState } from "react";
 import { sender } from "~/platform/api/client";
 import type { BodyOf } from "~/platform/api/operations";
@@ -23,13 +25,17 @@ export function UpgradeForm(props: { source: string; reason: string | undefined 
   const action = useAction(sender("POST", apiPath("upgrade:plan")), (plan, request) =>
     setPlanned({ plan, request }),
   );
+  const away = useItems("nodes").items.filter((node) => node.status.state !== "Ready");
   const empty = form.values.source === "" ? "Enter a source first." : undefined;
   const buttons = (
     <div className={styles["buttons"]}>
       <Button look="primary" type="submit" busy={action.busy} reason={props.reason ?? empty}>
         Plan the upgrade
       </Button>
-      <Button reason={props.reason} onClick={() => void action.run({ back: true })}>
+      <Button
+        reason={props.reason}
+        onClick={() => void action.run({ back: true, skip: [...form.values.skip] })}
+      >
         Plan a rollback
       </Button>
     </div>
@@ -43,6 +49,9 @@ export function UpgradeForm(props: { source: string; reason: string | undefined 
           placeholder="https://releases.example.org/covey/latest"
           hint="A URL, a directory on the active master, deb URL SUITE COMPONENT, or the word package for the version that apt has installed"
         />
+        {away.length > 0 ? (
+          <form.Checks name="skip" label="Nodes to leave out" choices={byId(away)} />
+        ) : null}
       </FormFrame>
       {planned === undefined ? null : (
         <PlanDialog {...planned} onClose={() => setPlanned(undefined)} />
@@ -62,7 +71,7 @@ function PlanDialog({ plan, request, onClose }: Planned & { onClose(): void }) {
       }
       submit="Start"
       action={action}
-      reason={nothing ?? plan.obstacles[0]}
+      reason={nothing ?? (plan.obstacles.length > 0 ? "Clear the obstacles first." : undefined)}
       onSubmit={() => void action.run({ ...request, version: plan.version })}
       onClose={onClose}
     >

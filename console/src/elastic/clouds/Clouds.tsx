@@ -1,6 +1,6 @@
 import { apiPath } from "~/platform/api/paths";
 import type { Cloud } from "~/platform/api/types/instance";
-import { removeAtOnce } from "~/platform/kinds/kind";
+import { removeConfirmed } from "~/platform/kinds/kind";
 import { kindPages } from "~/platform/kinds/kindPages";
 import { useList } from "~/platform/live/useList";
 import { NewCloud } from "./NewCloud";
@@ -26,5 +26,5 @@ export const { List: Clouds, Item } = kindPages<Cloud>({
     { name: "DNS zone", of: (cloud) => cloud.dnsZone },
   ],
   create: { label: "Add a cloud", form: NewCloud },
-  actions: [removeAtOnce((id) => apiPath("clouds/{cloud}", id))],
+  actions: [removeConfirmed((id) => apiPath("clouds/{cloud}", id))],
 });

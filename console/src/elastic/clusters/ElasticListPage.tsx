@@ -1,3 +1,4 @@
+import { withoutOptions } from "~/platform/api/messages";
 import { Boxes, Plus } from "lucide-react";
 import { useDialog } from "~/platform/navigation/useDialog";
 import { useWriteReason } from "~/platform/session/useWriteReason";
@@ -72,12 +73,17 @@ function Row({ cluster }: { cluster: ElasticCluster }) {
         <div>
           <RowLink to={`${list.to}/${cluster.id}`}>{cluster.name}</RowLink>
           <div className={t["muted"]}>{elastic.imageName}</div>
+          {list.noun === "elastic cluster" ? (
+            <div className={t["muted"]}>
+              <code>{cluster.id}</code>
+            </div>
+          ) : null}
         </div>
       </td>
       <td data-label="State" className={t["wraps"]}>
         <div className={styles["state"]}>
           <State state={status.state} />
-          <div className={t["muted"]}>{status.why}</div>
+          <div className={t["muted"]}>{withoutOptions(status.why)}</div>
         </div>
       </td>
       {list.noun === "job" ? <JobCells cluster={cluster} /> : <InstanceCells cluster={cluster} />}

@@ -47,7 +47,7 @@ export function ElasticMenu(props: { cluster: ElasticCluster }) {
         }
         onSelect={() => show("workload-elastic", id)}
       >
-        Command and volumes…
+        Command, variables and volumes…
       </MenuItem>
       <MenuItem
         icon={<Globe size={14} />}

@@ -83,7 +83,7 @@ test("a job is created without a port", async ({ page, enter }) => {
 
 test("the command of a cluster can be changed", async ({ page, enter }) => {
   await enter(SHOP);
-  await open(page, "Command and volumes…");
+  await open(page, "Command, variables and volumes…");
   await dialogOf(page).getByRole("textbox", { name: /^User/ }).fill("no such user");
   await page.getByRole("button", { name: "Save" }).click();
   await expect(dialogOf(page)).toContainText("must be a user such as www-data");
@@ -305,7 +305,7 @@ test("the logs of all instances are merged, searched and narrowed to one", async
   await expect(log).toContainText("shop-1 | nginx listens on port 80");
   await expect(log).toContainText("shop-2 | nginx listens on port 80");
   await choose(page, "Instance", "shop-2");
-  await expect(log).toHaveText("shop-2 | nginx listens on port 80");
+  await expect(log).toHaveText(/^[\d :-]+ shop-2 \| nginx listens on port 80$/);
   await page.getByLabel("Search the logs").fill("apache");
   await expect(page.getByText("No line matches.")).toBeVisible();
 });

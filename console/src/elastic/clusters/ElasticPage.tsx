@@ -1,3 +1,7 @@
+import { LogView } from "~/guests/logs/LogView";
+import { Conditions, isAmong } from "~/platform/kinds/Conditions";
+import { apiPath, urlOf } from "~/platform/api/paths";
+import { Empty } from "~/platform/ui/Empty";
 import { RefreshCw, Scaling } from "lucide-react";
 import { useState } from "react";
 import { Link, Navigate, useParams } from "react-router";
@@ -13,7 +17,6 @@ import { Page } from "~/platform/ui/Page";
 import { Segments } from "~/platform/ui/Segments";
 import { State } from "~/platform/ui/State";
 import { useParam } from "~/platform/util/useParam";
-import { ClusterLog } from "./ClusterLog";
 import { DomainList } from "~/elastic/domains/DomainList";
 import {
   type ElasticCluster,
@@ -38,7 +41,7 @@ import { useWorkloadList } from "./workloadLists";
 const TABS = [
   { value: "", label: "Overview", Content: Overview },
   { value: "domains", label: "Domains", Content: Domains },
-  { value: "logs", label: "Logs", Content: ClusterLog },
+  { value: "logs", label: "Logs", Content: Logs },
   { value: "runs", label: "Runs", Content: RunList },
   { value: "versions", label: "Versions", Content: VersionList },
   { value: "rollouts", label: "Roll-outs", Content: RolloutList },
@@ -69,10 +72,8 @@ function Details({ cluster }: { cluster: ElasticCluster }) {
   const { show } = useDialog();
   const reason = useWriteReason("guests");
   const [chosen, choose] = useParam("tab");
-  // A job's overview has its runs and their logs.
-  const tabs = TABS.filter(
-    ({ value }) => !elastic.job || !["domains", "logs", "runs"].includes(value),
-  );
+  // A job's overview has its runs.
+  const tabs = TABS.filter(({ value }) => !elastic.job || !["domains", "runs"].includes(value));
   const tab = tabs.find(({ value }) => value === chosen) ?? TABS[0];
   return (
     <Page
@@ -115,7 +116,10 @@ function Details({ cluster }: { cluster: ElasticCluster }) {
           . The project's next deploy replaces the settings that you change here.
         </Notice>
       )}
-      {status.why && !(status.state === "Active" && hasOutdated(elastic)) ? (
+      <Conditions of={cluster} />
+      {status.why &&
+      !isAmong(status.why, cluster) &&
+      !(status.state === "Active" && hasOutdated(elastic)) ? (
         <Notice tone={status.state === "Degraded" ? "warn" : "info"}>
           <Advice text={status.why} />
         </Notice>
@@ -131,6 +135,16 @@ function Details({ cluster }: { cluster: ElasticCluster }) {
       </div>
       <tab.Content cluster={cluster} />
     </Page>
+  );
+}
+
+function Logs({ cluster: { id, name, elastic } }: { cluster: ElasticCluster }) {
+  return elastic.cloud === "" ? (
+    <LogView url={urlOf(apiPath("/v1/clusters/{name}/{id}/logs", name, id), {})} named />
+  ) : (
+    <Empty title="No logs of cloud servers">
+      Covey reads the logs of instances on its workers only.
+    </Empty>
   );
 }
 

@@ -107,23 +107,46 @@ export default function NewElastic(props: { noun?: "service" | "job"; onClose():
       ) : null}
       <More label="More">
         <AccessFields cloud={cloud} />
-        <BastionFields />
-        {onWorkers ? <form.Text name="tlsPort" label="TLS port" placeholder="443" /> : null}
+        {shape === "job" ? null : <BastionFields />}
+        {onWorkers && listens ? (
+          <form.Text name="tlsPort" label="TLS port" placeholder="443" />
+        ) : null}
         <StartFields container={onWorkers} />
         {onWorkers ? <PrivilegeFields /> : null}
         <LifecycleFields />
         {onWorkers ? <SecretFields /> : null}
-        <FieldRow>
-          <form.Text
-            name="scaleOutThreshold"
-            label="Scale out above"
-            as={PERCENT}
-            suffix="% busy"
-          />
-          <form.Text name="scaleInThreshold" label="Scale in below" as={PERCENT} suffix="% busy" />
-        </FieldRow>
+        {shape === "site" || shape === "worker" ? <Thresholds /> : null}
       </More>
     </FormDialog>
+  );
+}
+
+function Thresholds() {
+  const form = useEnclosingForm<"CreateClusterRequest">();
+  const out = form.values.scaleOutThreshold ?? 1;
+  return (
+    <FieldRow>
+      <form.Text
+        name="scaleOutThreshold"
+        label="Scale out above"
+        as={PERCENT}
+        suffix="% busy"
+        validate={(share) =>
+          share !== null && (share < 0.05 || share > 1) ? "From 5 to 100 %." : undefined
+        }
+      />
+      <form.Text
+        name="scaleInThreshold"
+        label="Scale in below"
+        as={PERCENT}
+        suffix="% busy"
+        validate={(share) =>
+          share !== null && share >= out
+            ? `Less than the ${PERCENT.format(out)} % for scaling out.`
+            : undefined
+        }
+      />
+    </FieldRow>
   );
 }
 

@@ -1,3 +1,4 @@
+import { useDeployedFiles } from "./ProjectFiles";
 import { type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { call } from "~/platform/api/client";
 import { apiPath } from "~/platform/api/paths";
@@ -59,8 +60,24 @@ function whyNotYet({ plan, confirmed, takeOver }: Planned): string | undefined {
 
 /** Deploys a pasted Compose file after showing its plan. `id` is the project's name, or empty. */
 export default function DeployProject({ id, onClose }: Closes & { id: string }) {
+  const { items, synced } = useItems("projects");
+  const project = items.find(({ name }) => name === id);
+  const { data, isLoading } = useDeployedFiles(project);
+  const [start, setStart] = useState<Pasted>();
+  if (start === undefined && synced && !isLoading) {
+    const [only, ...others] = data?.files ?? [];
+    setStart({
+      name: id,
+      compose: others.length === 0 ? (only?.text ?? "") : "",
+      variables: data?.variables.join("\n") ?? "",
+    });
+  }
+  return start ? <DeployForm start={start} onClose={onClose} /> : null;
+}
+
+function DeployForm({ start, onClose }: Closes & { start: Pasted }) {
   const formId = useId();
-  const form = useLocalForm<Pasted>({ name: id, compose: "", variables: "" });
+  const form = useLocalForm(start);
   const [last, setLast] = useState<Planned>();
   const planning = useAction(requestPlan, (plan, pasted) =>
     setLast({ pasted, plan, confirmed: false, takeOver: false }),
@@ -129,6 +146,7 @@ export default function DeployProject({ id, onClose }: Closes & { id: string }) 
             optional
             mono
             placeholder="NAME=value"
+            hint={exists ? "A name alone keeps its value from the last deploy." : undefined}
             onChange={discard}
           />
           {planning.problem ? (

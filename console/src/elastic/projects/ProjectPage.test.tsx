@@ -206,3 +206,24 @@ test("a token is limited to a project", async ({ page, enter }) => {
   await page.keyboard.press("Escape");
   await expect(row(page, "ci")).toContainText("Project wiki");
 });
+
+test("a project shows its file, and the next deploy starts from it and its variables", async ({
+  page,
+  enter,
+  cluster,
+}) => {
+  await new Guests(cluster).trustWorkers();
+  const request = { compose: compose("${MODE}"), variables: "MODE=hush", source: "the console" };
+  await cluster.api("POST", "projects/wiki:deploy", request);
+  await cluster.advance(30_000);
+  await enter(`${WIKI}?tab=file`);
+  await expect(page.getByRole("main")).toContainText('MODE: "${MODE}"');
+  await expect(page.getByRole("main")).not.toContainText("hush");
+
+  await page.getByRole("button", { name: "Deploy…" }).click();
+  await expect(page.getByRole("textbox", { name: "Compose file" })).toHaveValue(request.compose);
+  await expect(page.getByLabel("Variables (.env)")).toHaveValue("MODE");
+  await page.getByLabel("Variables (.env)").fill("");
+  await button(page, "Show plan").click();
+  await expect(dialogOf(page)).toContainText("lack MODE");
+});

@@ -1,8 +1,9 @@
+import { LogView } from "~/guests/logs/LogView";
+import { apiPath, urlOf } from "~/platform/api/paths";
+import { Conditions, isAmong } from "~/platform/kinds/Conditions";
 import { Rocket } from "lucide-react";
 import { useState } from "react";
 import { Navigate, useParams } from "react-router";
-import { MergedLogs, sourcesOf } from "~/elastic/clusters/ClusterLog";
-import { isElastic } from "~/elastic/clusters/elastic";
 import styles from "~/elastic/clusters/Elastic.module.css";
 import { PROJECTS_PAGE } from "~/platform/api/paths";
 import type { Project } from "~/platform/api/types/cluster";
@@ -18,6 +19,7 @@ import { State } from "~/platform/ui/State";
 import { useParam } from "~/platform/util/useParam";
 import { useProjectReason, versionOf } from "./project";
 import { ProjectData } from "./ProjectData";
+import { ProjectFiles } from "./ProjectFiles";
 import { ProjectMenu } from "./ProjectMenu";
 import { ProjectProgress } from "./ProjectProgress";
 import { ProjectServices } from "./ProjectServices";
@@ -26,6 +28,7 @@ import { ProjectVersions } from "./ProjectVersions";
 const TABS = [
   { value: "", label: "Overview", Content: Overview },
   { value: "logs", label: "Logs", Content: Logs },
+  { value: "file", label: "File", Content: ProjectFiles },
   { value: "versions", label: "Versions", Content: ProjectVersions },
 ] as const;
 
@@ -87,7 +90,8 @@ function Details({ project }: { project: Project }) {
         </>
       }
     >
-      {why ? (
+      <Conditions of={project} />
+      {why && !isAmong(why, project) ? (
         <Notice tone={TONES[state]}>
           <Advice text={why} />
         </Notice>
@@ -122,9 +126,5 @@ function Overview({ project }: { project: Project }) {
 }
 
 function Logs({ project }: { project: Project }) {
-  const sources = useItems("clusters")
-    .items.filter(isElastic)
-    .filter(({ id }) => project.services.some((service) => service.id === id))
-    .flatMap((cluster) => sourcesOf(cluster, `${cluster.name} `));
-  return <MergedLogs sources={sources} command={`covey project logs -f ${project.name}`} />;
+  return <LogView url={urlOf(apiPath("projects/{project}/logs", project.id), {})} named />;
 }

@@ -5,6 +5,9 @@ import { State } from "~/platform/ui/State";
 import { Head, Noted, RowLink, TableFrame, tableStyles as t } from "~/platform/ui/Table";
 import { sentence } from "~/platform/util/words";
 
+/** SSH, mail, DNS and the usual databases and queues. */
+const NOT_WEB = new Set([22, 25, 53, 1883, 3306, 5432, 5672, 6379, 27_017]);
+
 /** Lists a project's services and jobs. Each row leads to its own page. */
 export function ProjectServices({ project }: { project: Project }) {
   if (project.services.length === 0) {
@@ -36,7 +39,9 @@ export function ProjectServices({ project }: { project: Project }) {
               {service.addresses.length === 0 ? null : (
                 <div className={styles["long"]}>
                   {service.addresses.map((address) => (
-                    <div key={address}>{address}</div>
+                    <div key={address}>
+                      <Address text={address} />
+                    </div>
                   ))}
                 </div>
               )}
@@ -45,5 +50,20 @@ export function ProjectServices({ project }: { project: Project }) {
         ))}
       </tbody>
     </TableFrame>
+  );
+}
+
+/** A domain, or HOST:PORT->CONTAINER_PORT. It is a link unless a browser has no use for it. */
+function Address({ text }: { text: string }) {
+  const [, host, inside] = /^(.+:\d+)->(\d+)$/.exec(text) ?? [];
+  const url = !text.includes("->")
+    ? `https://${text}`
+    : host && !NOT_WEB.has(Number(inside)) && `${inside === "443" ? "https" : "http"}://${host}`;
+  return url && !text.includes("*") ? (
+    <a href={url} target="_blank" rel="noreferrer" className="underlined">
+      {text}
+    </a>
+  ) : (
+    text
   );
 }

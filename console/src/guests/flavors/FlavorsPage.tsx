@@ -2,11 +2,11 @@ import { Cpu } from "lucide-react";
 import { sender } from "~/platform/api/client";
 import { SELF, apiPath } from "~/platform/api/paths";
 import type { Flavor } from "~/platform/api/types/instance";
-import { AMOUNT, THOUSANDTHS, zeroAsEmpty } from "~/platform/forms/codecs";
+import { SIZE, THOUSANDTHS, zeroAsEmpty } from "~/platform/forms/codecs";
 import { FormDialog } from "~/platform/forms/FormDialog";
 import { useCreate } from "~/platform/forms/useCreate";
 import { useForm } from "~/platform/forms/useForm";
-import { type Closes, removeAtOnce } from "~/platform/kinds/kind";
+import { type Closes, removeConfirmed } from "~/platform/kinds/kind";
 import { kindPages } from "~/platform/kinds/kindPages";
 import { useStreamed } from "~/platform/live/useList";
 import { FieldRow } from "~/platform/ui/Field";
@@ -28,7 +28,7 @@ export const { List, Item } = kindPages<Flavor>({
     { name: "Disk", of: ({ diskBytes }) => (diskBytes === 0 ? "No limit" : bytes(diskBytes)) },
   ],
   create: { label: "New flavor", form: NewFlavor },
-  actions: [removeAtOnce((id) => apiPath("flavors/{flavor}", id))],
+  actions: [removeConfirmed((id) => apiPath("flavors/{flavor}", id))],
 });
 
 function NewFlavor({ onClose }: Closes) {
@@ -47,11 +47,11 @@ function NewFlavor({ onClose }: Closes) {
         <form.Text name="cpuMillis" label="Processors" as={THOUSANDTHS} />
       </FieldRow>
       <FieldRow>
-        <form.Text name="memoryBytes" label="Memory" as={AMOUNT} placeholder="512 MiB" />
+        <form.Text name="memoryBytes" label="Memory" as={SIZE} placeholder="512 MiB" />
         <form.Text
           name="diskBytes"
           label="Disk"
-          as={zeroAsEmpty(AMOUNT)}
+          as={zeroAsEmpty(SIZE)}
           placeholder="No limit"
           optional
         />

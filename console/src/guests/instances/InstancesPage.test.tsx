@@ -47,10 +47,13 @@ test("a keypair and a network are created, and an instance gets both", async ({
   await yard.getByText("1 instance").click();
   await expect(yard).toContainText(address);
   await page.getByRole("button", { name: "Remove yard" }).click();
-  await expect(page.getByText("yard is kept").first()).toBeVisible();
+  await page.getByRole("dialog").getByRole("button", { name: "Remove", exact: true }).click();
+  await expect(dialogOf(page)).toContainText("in use");
+  await page.getByRole("button", { name: "Cancel" }).click();
   await page.getByRole("link", { name: "Secrets and keys", exact: true }).click();
   await page.getByRole("button", { name: "Remove ben" }).click();
-  await expect(page.getByText("ben is kept").first()).toBeVisible();
+  await page.getByRole("dialog").getByRole("button", { name: "Remove", exact: true }).click();
+  await expect(dialogOf(page)).toContainText("in use");
 });
 
 test("an image is downloaded from a URL with its checksum", async ({

@@ -59,7 +59,7 @@ export function RecentFailures() {
           </tbody>
         </TableFrame>
       </More>
-      {selected ? <InstanceLog item={selected} failed onClose={() => show(null)} /> : null}
+      {selected ? <InstanceLog item={selected} ended onClose={() => show(null)} /> : null}
     </>
   );
 }

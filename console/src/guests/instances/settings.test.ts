@@ -6,7 +6,7 @@ import { DISK, PORT_PAIRS } from "./settings";
 test("sizes are binary, and empty ones are left to the server", () => {
   expect(THOUSANDTHS.parse("0.5")).toBe(500);
   expect(SIZE.parse("512M")).toBe(2 ** 29);
-  expect([" ", "0", "20"].map(DISK.parse)).toEqual([null, 0, 20 * 2 ** 30]);
+  expect([" ", "0", "20G"].map(DISK.parse)).toEqual([null, 0, 20 * 2 ** 30]);
 });
 
 test("a port is TCP unless it says udp", () => {

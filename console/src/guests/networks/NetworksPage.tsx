@@ -5,7 +5,7 @@ import type { Network } from "~/platform/api/types/instance";
 import { FormDialog } from "~/platform/forms/FormDialog";
 import { usePost } from "~/platform/forms/useCreate";
 import { useForm } from "~/platform/forms/useForm";
-import { type Closes, removeAtOnce } from "~/platform/kinds/kind";
+import { type Closes, removeConfirmed } from "~/platform/kinds/kind";
 import { kindPages } from "~/platform/kinds/kindPages";
 import { useList } from "~/platform/live/useList";
 import { plural } from "~/platform/util/words";
@@ -26,7 +26,7 @@ export const { List, Item } = kindPages<Network>({
     { name: "Instances", of: ({ instances }) => <Members instances={instances} /> },
   ],
   create: { label: "New network", form: NewNetwork },
-  actions: [removeAtOnce((id) => apiPath("networks/{network}", id))],
+  actions: [removeConfirmed((id) => apiPath("networks/{network}", id))],
 });
 
 function NewNetwork({ onClose }: Closes) {

@@ -5,7 +5,7 @@ import { TRIMMED } from "~/platform/forms/codecs";
 import { FormDialog } from "~/platform/forms/FormDialog";
 import { usePost } from "~/platform/forms/useCreate";
 import { useForm } from "~/platform/forms/useForm";
-import { type Closes, removeAtOnce } from "~/platform/kinds/kind";
+import { type Closes, removeConfirmed } from "~/platform/kinds/kind";
 import { kindPages } from "~/platform/kinds/kindPages";
 import { useList } from "~/platform/live/useList";
 import { CopyLine } from "~/platform/ui/Copy";
@@ -35,7 +35,7 @@ export const { List: Keypairs, Item } = kindPages<Keypair>({
     { name: "Whole key", of: (key) => <CopyLine name="Copy key" text={key.publicKey} wrap /> },
   ],
   create: { label: "New keypair", form: NewKeypair },
-  actions: [removeAtOnce((id) => apiPath("keypairs/{keypair}", id))],
+  actions: [removeConfirmed((id) => apiPath("keypairs/{keypair}", id))],
 });
 
 /** Abbreviates a public key: "ssh-ed25519 …q7Xk2bVw9dRe anna@laptop". */

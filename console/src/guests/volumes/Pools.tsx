@@ -6,7 +6,7 @@ import { useWriteReason } from "~/platform/session/useWriteReason";
 import { FormDialog } from "~/platform/forms/FormDialog";
 import { useForm } from "~/platform/forms/useForm";
 import { useOperation } from "~/platform/operations/useOperation";
-import { type Closes, removeAtOnce } from "~/platform/kinds/kind";
+import { type Closes, removeConfirmed } from "~/platform/kinds/kind";
 import { kindPages } from "~/platform/kinds/kindPages";
 import { useStreamed } from "~/platform/live/useList";
 import styles from "~/guests/instances/Guests.module.css";
@@ -38,7 +38,7 @@ export const { List: Pools, Item } = kindPages<Pool>({
     { name: "Workers", of: (pool) => <Members pool={pool} /> },
   ],
   create: { label: "New pool", form: NewPool },
-  actions: [removeAtOnce((id) => apiPath("pools/{pool}", id))],
+  actions: [removeConfirmed((id) => apiPath("pools/{pool}", id))],
 });
 
 function Members(props: { pool: Pool }) {

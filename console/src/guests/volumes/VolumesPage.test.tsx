@@ -78,7 +78,7 @@ test("a volume whose replica's worker is removed is degraded", async ({ page, en
   await expect(uploads).toContainText("Degraded");
   await expect(uploads).toContainText("Its replica's worker was removed");
   await page.getByRole("button", { name: /^Notifications/ }).click();
-  await expect(page.getByText("Volume uploads is degraded")).toBeVisible();
+  await expect(page.getByRole("link", { name: "Volume 'uploads' is degraded." })).toBeVisible();
   // The removed node's agent logs this as an error.
   await cluster.control("take-errors");
 });

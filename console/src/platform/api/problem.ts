@@ -1,3 +1,5 @@
+import { withoutOptions } from "./messages";
+
 /**
  * A refusal as the API sends it (RFC 9457). Decide by `code` and `field`; `detail` is for people.
  * `unreachable` and `unreadable` are the console's own: no answer, or one that is not the API's.
@@ -23,7 +25,7 @@ export class ApiProblem extends Error {
 
   text(name: string): string | undefined {
     const value = this.extra[name];
-    return typeof value === "string" ? value : undefined;
+    return typeof value === "string" ? withoutOptions(value) : undefined;
   }
 
   texts(name: string): string[] {
@@ -47,7 +49,7 @@ export function problemOf(status: number, body: unknown): ApiProblem {
     return new ApiProblem(
       status,
       body["code"],
-      typeof detail === "string" ? detail : "The request was refused.",
+      typeof detail === "string" ? withoutOptions(detail) : "The request was refused.",
       fieldOf(body),
       body,
     );

@@ -82,6 +82,7 @@ export interface Admin {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   role: "admin" | "operator" | "support" | "viewer" | "reseller";
   mustChangePassword: boolean;
   totp: boolean;
@@ -112,6 +113,7 @@ export interface AdminWithSecret {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   role: "admin" | "operator" | "support" | "viewer" | "reseller";
   mustChangePassword: boolean;
   totp: boolean;
@@ -156,6 +158,7 @@ export interface Audit {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   actor: string;
   action: string;
   subject: string;
@@ -292,6 +295,7 @@ export interface Cloud {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   authUrl: string;
   region: string;
   user: string;
@@ -316,6 +320,7 @@ export interface Cluster {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   self: boolean;
   profileTitle: string;
   supportUrl: string;
@@ -1204,11 +1209,27 @@ export interface DeployProjectRequest {
       seed?: string;
       settings?: Record<string, unknown>;
     }[];
+    origin?: {
+      files: {
+        name: string;
+        text: string;
+      }[];
+      variables: Record<string, unknown>;
+    } | null;
   } | null;
   compose?: string | null;
   variables?: string | null;
   source: string;
   takeOver?: boolean | null;
+}
+
+export interface DeployedFiles {
+  version: number;
+  files: {
+    name: string;
+    text: string;
+  }[];
+  variables: string[];
 }
 
 export interface Device {
@@ -1234,6 +1255,7 @@ export interface Domain {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   cluster: string;
   instance: string;
   port: number;
@@ -1515,10 +1537,12 @@ export interface Event {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   severity: "notice" | "warning" | "alarm";
   reason: string;
   subject: string;
   text: string;
+  resolves?: string;
 }
 
 export interface EventList {
@@ -1535,6 +1559,7 @@ export interface Exit {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   proxy: string;
   username: string;
   inbound: string;
@@ -1669,6 +1694,7 @@ export interface Flavor {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   cpuMillis: number;
   memoryBytes: number;
   diskBytes: number;
@@ -1726,6 +1752,18 @@ export interface Health {
   status: string;
 }
 
+export interface HealthCondition {
+  type: string;
+  impact: "advice" | "warning" | "urgent" | "fault";
+  subject: string;
+  name: string;
+  since: string;
+  message: string;
+  cause: string;
+  remedy: string;
+  planned: boolean;
+}
+
 export interface Image {
   id: string;
   name: string;
@@ -1733,6 +1771,7 @@ export interface Image {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   digest: string;
   bytes: number;
   layout: "archive" | "layers" | "root" | "qcow2" | "raw" | "iso";
@@ -1849,6 +1888,7 @@ export interface Inbound {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   node: string;
   route: string;
   port: number;
@@ -1935,6 +1975,7 @@ export interface Instance {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   image: string;
   imageName: string;
   flavor: string;
@@ -2072,6 +2113,7 @@ export interface JoinString {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   roles: ("master" | "worker" | "witness" | "observer")[];
   purposes: ("vpn" | "instances" | "balancer")[];
   expiresAt: string;
@@ -2098,6 +2140,7 @@ export interface JoinStringWithSecret {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   roles: ("master" | "worker" | "witness" | "observer")[];
   purposes: ("vpn" | "instances" | "balancer")[];
   expiresAt: string;
@@ -2119,6 +2162,7 @@ export interface Keypair {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   publicKey: string;
 }
 
@@ -2143,6 +2187,7 @@ export interface LoadBalancer {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   cluster: string;
   node: string;
   nodeName: string;
@@ -2279,6 +2324,7 @@ export interface Metrics {
       queuedRequests: number;
     };
     hasClients: boolean;
+    distress: null | "outOfMemory" | "blockedOnDisk" | "paused";
   }[];
   members: {
     instance: string;
@@ -2323,6 +2369,7 @@ export interface Network {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   range: string;
   instances: {
     id: string;
@@ -2345,6 +2392,7 @@ export interface Node {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   roles: ("master" | "worker" | "witness" | "observer")[];
   purposes: ("vpn" | "instances" | "balancer")[];
   zone: string;
@@ -2449,6 +2497,7 @@ export interface Operation {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   type: string;
   subject: string;
   actor: string;
@@ -2493,6 +2542,7 @@ export interface Panel {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   software: "marzban" | "pasarguard" | "remnawave" | "xui";
   enabled: boolean;
   urls: string[];
@@ -2567,6 +2617,7 @@ export interface Pool {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   driver: "directory" | "btrfs" | "lvmThin" | "zfs" | "shared";
   source: string;
   nodes: string[];
@@ -2614,6 +2665,7 @@ export interface Project {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   state: "Updating" | "Active" | "Stopped" | "Degraded" | "Failed";
   why: string;
   version: number;
@@ -2803,6 +2855,7 @@ export interface Repository {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   to: string;
   nodeName: string;
   schedule: {
@@ -2916,6 +2969,7 @@ export interface Route {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   algorithm: "leastLoaded" | "roundRobin" | "all";
   split: "default" | "all" | "except" | "only";
   splitList: string;
@@ -2984,6 +3038,7 @@ export interface Secret {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   version: number;
   changedAt: string;
   generated: boolean;
@@ -3225,6 +3280,7 @@ export interface SplitList {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   domains: string[];
   networks: string[];
   countries: string[];
@@ -3326,6 +3382,7 @@ export interface Token {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   role: "admin" | "operator" | "support" | "viewer" | "reseller";
   kinds: string[];
   verbs: ("read" | "create" | "update" | "delete")[];
@@ -3349,6 +3406,7 @@ export interface TokenWithSecret {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   role: "admin" | "operator" | "support" | "viewer" | "reseller";
   kinds: string[];
   verbs: ("read" | "create" | "update" | "delete")[];
@@ -3412,6 +3470,7 @@ export interface Trash {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   kind: string;
   cause: "deleted"
     | "replaced"
@@ -4114,6 +4173,7 @@ export interface User {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   number: number;
   enabled: boolean;
   dataLimitBytes: number;
@@ -4155,6 +4215,7 @@ export interface UserPlan {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   dataLimitBytes: number;
   reset?: string;
   durationSeconds: number;
@@ -4197,6 +4258,7 @@ export interface Volume {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   bytes: number;
   grows: boolean;
   usedBytes?: number;
@@ -4245,6 +4307,7 @@ export interface Webhook {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
+  conditions?: HealthCondition[];
   host: string;
   events: boolean;
   severity: "notice" | "warning" | "alarm";
@@ -5565,6 +5628,19 @@ export interface Paths {
       answer: Operation;
     };
   };
+  "instances/{instance}/logs": {
+    GET: {
+      query: {
+        since?: string;
+        until?: string;
+        grep?: string;
+        ignoreCase?: boolean;
+        lines?: number;
+        follow?: boolean;
+      };
+      answer: ReadableStream;
+    };
+  };
   "volumes": {
     GET: {
       query: {
@@ -6016,6 +6092,59 @@ export interface Paths {
   "clouds/{cloud}/inventory": {
     GET: { answer: ProjectInventory };
   };
+  "/v1/clusters/{name}/{id}/logs": {
+    GET: {
+      query: {
+        since?: string;
+        until?: string;
+        grep?: string;
+        ignoreCase?: boolean;
+        lines?: number;
+        follow?: boolean;
+      };
+      answer: ReadableStream;
+    };
+  };
+  "projects/{project}/logs": {
+    GET: {
+      query: {
+        since?: string;
+        until?: string;
+        grep?: string;
+        ignoreCase?: boolean;
+        lines?: number;
+        follow?: boolean;
+        services?: string;
+      };
+      answer: ReadableStream;
+    };
+  };
+  "services/{service}/logs": {
+    GET: {
+      query: {
+        since?: string;
+        until?: string;
+        grep?: string;
+        ignoreCase?: boolean;
+        lines?: number;
+        follow?: boolean;
+      };
+      answer: ReadableStream;
+    };
+  };
+  "jobs/{job}/logs": {
+    GET: {
+      query: {
+        since?: string;
+        until?: string;
+        grep?: string;
+        ignoreCase?: boolean;
+        lines?: number;
+        follow?: boolean;
+      };
+      answer: ReadableStream;
+    };
+  };
   "projects": {
     GET: {
       query: {
@@ -6072,6 +6201,9 @@ export interface Paths {
       query: { filter?: string; sort?: string; repository?: string };
       answer: ProjectBackupList;
     };
+  };
+  "projects/{project}/files": {
+    GET: { answer: DeployedFiles };
   };
   "projects/{project}:restore": {
     POST: {
@@ -11649,8 +11781,21 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       description: "Its services and jobs, at most 100.",
     },
     "definition.volumes": {"type":"array","description":"The volumes that they mount."},
+    "definition.origin.files": {
+      type: "array",
+      required: true,
+      description: "The Compose files. Each overrides those before it.",
+    },
+    "definition.origin.variables": {
+      type: "object",
+      required: true,
+      description: "The values of their variables. The API never returns them.",
+    },
     "compose": {"type":"string","description":"A Compose file that needs no other files."},
-    "variables": {"type":"string","description":"The text of that file's .env."},
+    "variables": {
+      type: "string",
+      description: "The text of that file's .env. A name without a value keeps the value of the last deploy.",
+    },
     "source": {
       type: "string",
       required: true,

@@ -1,4 +1,11 @@
-import { SIZE_ERROR, binary, bytes, parseBytes, parseSize } from "~/platform/util/bytes";
+import {
+  SIZE_ERROR,
+  binary,
+  bytes,
+  hasThousands,
+  parseBytes,
+  parseSize,
+} from "~/platform/util/bytes";
 import { duration, fromDateField, toDateField } from "~/platform/util/time";
 import { PORT_ERROR, parsePort } from "./port";
 
@@ -75,7 +82,9 @@ export function zeroAsEmpty(codec: Numeric): Numeric {
 }
 
 function decimal(text: string): number {
-  return /^\d*[.,]?\d+$/.test(text) ? Number(text.replace(",", ".")) : Number.NaN;
+  return /^\d*[.,]?\d+$/.test(text) && !hasThousands(text)
+    ? Number(text.replace(",", "."))
+    : Number.NaN;
 }
 
 /** A number that is typed in a unit `factor` times as large as the API's. */
@@ -119,18 +128,22 @@ export const SPAN = zeroAsEmpty(
 );
 /** Memory and disks, in powers of two. */
 export const SIZE = numeric(parseSize, binary, { error: SIZE_ERROR });
-export const AMOUNT = numeric(parseBytes, exactBytes, {
-  error: "An amount such as 512 MiB or 5 GB.",
-});
-export const DATA_LIMIT = zeroAsEmpty({
-  ...AMOUNT,
-  error: "An amount like 50 GB or 1.5 TB, or empty for no limit.",
-});
+export const DATA_LIMIT = zeroAsEmpty(
+  numeric(parseBytes, exactBytes, {
+    error: "An amount like 50 GB or 1.5 TB, or empty for no limit.",
+  }),
+);
+
+export const DATE_ERROR = "This date is incomplete, or does not exist.";
+
+/** Like NaN in a number, it keeps the form from being sent. */
+const UNREADABLE = Number.NaN as never;
 
 /** A date input for the last second of a day in a time zone. */
 export function endOfDay(zone?: string): Codec<string> {
   return {
-    parse: (text) => fromDateField(text, zone) ?? "",
+    parse: (text) => (text === "" ? "" : (fromDateField(text, zone) ?? UNREADABLE)),
+    error: DATE_ERROR,
     format: (at) => toDateField(at, zone),
     clears: true,
   };

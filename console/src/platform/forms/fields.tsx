@@ -1,4 +1,4 @@
-import { type ReactNode, useLayoutEffect, useState } from "react";
+import { type ReactNode, useLayoutEffect, useRef, useState } from "react";
 import {
   type FieldPath,
   type FieldPathValue,
@@ -13,10 +13,14 @@ import type { Choice } from "~/platform/ui/Select";
 import { SelectField } from "~/platform/ui/SelectField";
 import { Switch } from "~/platform/ui/Switch";
 import { sentence } from "~/platform/util/words";
-import { type Codec, TRIMMED, VERBATIM, WHOLE, listOf } from "./codecs";
+import { type Codec, DATE_ERROR, TRIMMED, VERBATIM, WHOLE, listOf } from "./codecs";
 import { useFormScope } from "./formContext";
 import { REQUIRED, type ShownField, helpOf, isUnreadable, same, violation } from "./request";
 import { fieldError } from "./useAction";
+
+import { hasThousands } from "~/platform/util/bytes";
+
+const COMMA_ERROR = "This comma can be read in two ways. Write 1000 or 1.5 without one.";
 
 interface Bound<P, T> {
   /** The field's path in the request, such as `server.port`. */
@@ -136,6 +140,10 @@ function useText<P extends TextProps<string, unknown> | AreaProps<string, unknow
     inputMode: codec.inputMode,
     ...input,
     ...bound,
+    error:
+      bound.error && isUnreadable(bound.value) && hasThousands(typed?.text ?? "")
+        ? COMMA_ERROR
+        : bound.error,
     value: typed !== undefined && same(typed.value, bound.value) ? typed.text : formatted,
     onChange(next: string) {
       const value = codec.parse(next);
@@ -159,8 +167,16 @@ function useOptions(
 }
 
 function TextInput(props: TextProps<string, unknown>) {
-  const text = useText(props, props.type === "password" ? VERBATIM : TRIMMED, ", ");
-  return <TextField {...text} name={props.name} />;
+  const input = useRef<HTMLInputElement>(null);
+  // The browser reports a date that it cannot read as an empty field.
+  const validate = (value: unknown) =>
+    input.current?.validity.badInput ? DATE_ERROR : props.validate?.(value);
+  const text = useText(
+    { ...props, validate },
+    props.type === "password" ? VERBATIM : TRIMMED,
+    ", ",
+  );
+  return <TextField {...text} name={props.name} ref={input} />;
 }
 
 function AreaInput(props: AreaProps<string, unknown>) {

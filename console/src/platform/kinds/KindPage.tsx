@@ -1,3 +1,4 @@
+import { Conditions } from "./Conditions";
 import { type ComponentProps, type ReactNode, useState } from "react";
 import { Link, Navigate, useParams } from "react-router";
 import { asProblem } from "~/platform/api/problem";
@@ -39,6 +40,7 @@ export function KindPage<T extends Meta>({ kind }: { kind: Kind<T> }) {
       text={kind.noun}
       actions={<ItemActions kind={kind} item={item} again={again} />}
     >
+      <Conditions of={item} />
       <div className={styles["cards"]}>
         <FactCard title="Overview">
           {[...kind.columns, ...(kind.facts ?? [])].map(({ name, of }) => (

@@ -1,15 +1,15 @@
 import { type LucideIcon, Pencil, Trash2 } from "lucide-react";
-import type { ComponentType, ReactNode } from "react";
+import { type ComponentType, type ReactNode, createElement } from "react";
 import { call } from "~/platform/api/client";
 import type { PathFor } from "~/platform/api/operations";
 import type { ApiPath } from "~/platform/api/paths";
-import { asProblem } from "~/platform/api/problem";
 import type { Meta } from "~/platform/api/types/shared";
 import type { Session } from "~/platform/api/types/work";
 import type { DialogKind } from "~/platform/navigation/useDialog";
 import type { WriteScope } from "~/platform/session/useWriteReason";
 import type { Listed } from "~/platform/live/useList";
-import { showToast, warn } from "~/platform/ui/toasts";
+
+import { Confirm } from "~/platform/forms/Confirm";
 
 /** The props of a dialog. It calls `onClose` when it is cancelled, and when it has succeeded. */
 export interface Closes {
@@ -86,18 +86,24 @@ export function removeAction<T>(form: ItemAction<T>["form"]): ItemAction<T> {
   return { label: "Remove…", icon: Trash2, danger: true, form };
 }
 
-/** Removes an easily recreated resource without confirmation, and shows the result in a toast. */
-export function removeAtOnce<T extends Meta>(
+/** Removes a resource after a plain question. `text` says what follows from that. */
+export function removeConfirmed<T extends Meta>(
   path: (id: string) => ApiPath<PathFor<"DELETE">>,
-  label = "Remove",
+  text = "This cannot be undone.",
+  verb: "Remove" | "Revoke" = "Remove",
   done = (item: T) => `${item.name} is removed`,
 ): ItemAction<T> {
-  const run = (item: T) =>
-    call(path(item.id), { method: "DELETE" }).then(
-      () => showToast(done(item)),
-      (refusal: unknown) => warn(`${item.name} is kept`, asProblem(refusal).detail),
-    );
-  return { label, icon: Trash2, danger: true, run };
+  const form = ({ item, onClose }: Closes & { item: T }) =>
+    createElement(Confirm, {
+      title: `${verb} ${item.name}`,
+      text,
+      submit: verb,
+      done: done(item),
+
+      run: (requestId) => call(path(item.id), { method: "DELETE", requestId }),
+      onClose,
+    });
+  return { label: `${verb}…`, icon: Trash2, danger: true, form };
 }
 
 /** Reads a kind's resources. */

@@ -1,3 +1,4 @@
+import { withoutOptions } from "~/platform/api/messages";
 import { Link, useLocation } from "react-router";
 import { DOCUMENT, urlOf } from "./documents";
 import { PLACES, commandsIn } from "./places";
@@ -13,7 +14,7 @@ export function Advice(props: { text: string; documentation?: string | undefined
   const elsewhere = [...places].filter(({ to }) => to !== pathname);
   return (
     <>
-      <Linked text={text} />
+      <Linked text={withoutOptions(text)} />
       {documentation?.startsWith("/docs/") ? (
         <>
           {" "}

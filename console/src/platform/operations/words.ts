@@ -1,3 +1,4 @@
+import { withoutOptions } from "~/platform/api/messages";
 import type { Operation } from "~/platform/api/types/work";
 import { sentence } from "~/platform/util/words";
 
@@ -20,6 +21,11 @@ export function hasEnded(operation: Pick<Operation, "status">): boolean {
   return ["Succeeded", "Failed", "Cancelled"].includes(operation.status.state);
 }
 
+/** Whether a roll-out is that of a cluster's first version. */
+export function isCreation({ parameters = {} }: Pick<Operation, "parameters">): boolean {
+  return parameters["version"] === "1";
+}
+
 /** An operation's title, such as "Connect fra-1". */
 export function operationTitle(
   operation: Pick<Operation, "type" | "subject" | "parameters">,
@@ -30,6 +36,9 @@ export function operationTitle(
   }
   if (type === CLUSTER_CONNECT) {
     return `Create cluster ${parameters["name"] ?? subject}`;
+  }
+  if (CLUSTER_ROLLOUTS.includes(type)) {
+    return `${isCreation(operation) ? "Create" : "Update"} ${subject}`;
   }
   if (type === "node-prepare") {
     return `Install packages on ${subject}`;
@@ -63,7 +72,7 @@ export function resultText(
   const { type, parameters = {}, status } = operation;
   const name = parameters["name"] || parameters["host"];
   if (status.state !== "Succeeded") {
-    return status.result;
+    return withoutOptions(status.result);
   }
   if (MASTER_SWAPS.includes(type) && status.result === parameters["node"]) {
     return `The master has moved from ${operation.subject}.`;

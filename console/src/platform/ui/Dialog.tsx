@@ -17,12 +17,12 @@ export interface DialogProps {
   focus?: RefObject<HTMLElement | null>;
 }
 
-/** A modal dialog, open while it is mounted. Escape or a click outside closes it. */
+/** A modal dialog, open while it is mounted. A click beside it does not close it. */
 export function Dialog(props: DialogProps) {
   const place = props.place ?? "middle";
   const popup = useRef<HTMLDivElement>(null);
   return (
-    <Base.Root open onOpenChange={(open) => !open && props.onClose()}>
+    <Base.Root open disablePointerDismissal onOpenChange={(open) => !open && props.onClose()}>
       <Base.Portal>
         <Base.Backdrop className={styles["backdrop"]} />
         <Base.Popup

@@ -1,3 +1,4 @@
+import { withoutOptions } from "~/platform/api/messages";
 import { CircleAlert, Info, TriangleAlert } from "lucide-react";
 import type { ReactNode } from "react";
 import { cx } from "~/platform/util/cx";
@@ -25,7 +26,7 @@ export function Notice(props: {
       <div className={styles["words"]}>
         {props.title ? <strong className={styles["title"]}>{props.title}</strong> : null}
         {props.title && props.children ? " " : null}
-        {props.children}
+        {typeof props.children === "string" ? withoutOptions(props.children) : props.children}
       </div>
       {props.action ? <div className={styles["action"]}>{props.action}</div> : null}
     </div>

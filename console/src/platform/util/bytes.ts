@@ -1,14 +1,14 @@
 const UNITS = ["B", "kB", "MB", "GB", "TB", "PB"];
 
-/** "1.2 GB": decimal units, as is usual for traffic, with at most three digits. */
+/** "1.2 GB": decimal units, as is usual for traffic. A user's own page rounds in the same way. */
 export function bytes(count: number): string {
   let value = Math.max(0, count);
   let unit = 0;
-  while (value >= 999.5 && unit < UNITS.length - 1) {
+  while (value >= 999.95 && unit < UNITS.length - 1) {
     value /= 1000;
     unit += 1;
   }
-  return `${digits(value, unit)} ${UNITS[unit]}`;
+  return `${unit === 0 ? Math.round(value) : value.toFixed(1).replace(/\.0$/, "")} ${UNITS[unit]}`;
 }
 
 const BIT_UNITS = ["bit/s", "kbit/s", "Mbit/s", "Gbit/s", "Tbit/s"];
@@ -48,7 +48,7 @@ export const GIGABYTE = 1_000_000_000;
  */
 export function parseBytes(text: string): number | undefined {
   const match = /^\s*(\d+(?:[.,]\d+)?)\s*([MGT]i?B)?\s*$/i.exec(text);
-  if (match === null) {
+  if (match === null || hasThousands(text)) {
     return undefined;
   }
   const factors: Record<string, number> = {
@@ -64,18 +64,18 @@ export function parseBytes(text: string): number | undefined {
   return Number.isSafeInteger(value) ? value : undefined;
 }
 
-/** Reads "20", "20G" or "512 MiB" as a size of memory or disk; a bare number is GiB. */
+/** Whether a comma may separate thousands, as in "1,000". Elsewhere it is the decimal sign. */
+export function hasThousands(text: string): boolean {
+  return /^\s*[1-9]\d{0,2},\d{3}(?!\d)/.test(text);
+}
+
+/** Reads "20G" or "512 MiB" as a size of memory or disk. A bare 512 could be MiB or GiB. */
 export function parseSize(text: string): number | undefined {
-  const size = parseBytes(
-    text
-      .trim()
-      .replace(/(\d)$/, "$1G")
-      .replace(/([MGT])$/i, "$1iB"),
-  );
+  const size = /\d\s*$/.test(text) ? 0 : parseBytes(text.trim().replace(/([MGT])$/i, "$1iB"));
   return size === 0 ? undefined : size;
 }
 
-export const SIZE_ERROR = "A size such as 512 MiB or 20 GiB.";
+export const SIZE_ERROR = "A size with its unit, such as 512 MiB or 20 GiB.";
 
 function digits(value: number, unit: number): string {
   if (unit === 0 || value >= 99.95) {

@@ -86,7 +86,11 @@ export function toDateField(at: string | null | undefined, zone?: string): strin
 /** The last second of that day in a time zone, as RFC 3339; undefined for an empty field. */
 export function fromDateField(value: string, zone?: string): string | undefined {
   const wall = Date.parse(`${value}T23:59Z`);
-  if (!/^\d{4}-\d{2}-\d{2}$/.test(value) || Number.isNaN(wall)) {
+  if (
+    !/^\d{4}-\d{2}-\d{2}$/.test(value) ||
+    Number.isNaN(wall) ||
+    !new Date(wall).toISOString().startsWith(value)
+  ) {
     return undefined;
   }
   const offset = (at: number) => Date.parse(`${inZone(at, zone).replace(" ", "T")}Z`) - at || 0;

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { binary, bytes, parseBytes, percent, rate } from "./bytes";
+import { binary, bytes, parseBytes, parseSize, percent, rate } from "./bytes";
 import { duration, fromDateField, relative, span, toDateField } from "./time";
 import { coefficient, plural, sentence } from "./words";
 
 describe("amounts", () => {
-  it("have three digits at most and the unit that fits", () => {
+  it("have one decimal at most and the unit that fits", () => {
     expect([0, 999, 1000, 1234, 99_960, 1.5e9, 31.9e12].map(bytes)).toEqual([
       "0 B",
       "999 B",
@@ -17,9 +17,16 @@ describe("amounts", () => {
   });
 
   it("are bits for traffic and powers of two for memory", () => {
+    expect(bytes(100 * 1024 ** 3)).toBe("107.4 GB");
     expect(rate(12.5e6)).toBe("100 Mbit/s");
     expect(binary(3.8 * 1024 ** 3)).toBe("3.8 GiB");
     expect(percent(1.7)).toBe("100 %");
+  });
+
+  it("are not guessed", () => {
+    expect(["1,000 GB", "12,500"].map(parseBytes)).toEqual([undefined, undefined]);
+    expect(["512", "512M", "0,125 GiB"].map(parseSize)).toEqual([undefined, 2 ** 29, 2 ** 27]);
+    expect(fromDateField("2031-04-31")).toBeUndefined();
   });
 
   it("are parsed from human-readable text", () => {

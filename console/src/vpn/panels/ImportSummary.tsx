@@ -1,3 +1,4 @@
+import { withoutOptions } from "~/platform/api/messages";
 import { useState } from "react";
 import type { ImportReport } from "~/platform/api/types/vpn";
 import { Fact, Facts } from "~/platform/ui/Facts";
@@ -71,7 +72,7 @@ function Findings(props: { tone: "warn" | "info"; title: string; notes: ImportRe
         {props.notes.map((note) => (
           <li key={note.text}>
             {note.users > 0 ? `${plural(note.users, "user")}: ` : ""}
-            {note.text}
+            {withoutOptions(note.text)}
           </li>
         ))}
       </ul>
@@ -87,7 +88,8 @@ function Items(props: { items: ImportReport["users"] }) {
           <strong>
             <bdi>{item.name}</bdi>
           </strong>
-          {item.detail ? ` (${item.detail})` : ""}: {item.outcome}. {item.notes.join(" ")}
+          {item.detail ? ` (${item.detail})` : ""}: {item.outcome}.{" "}
+          {withoutOptions(item.notes.join(" "))}
         </li>
       ))}
     </ul>

@@ -2,7 +2,7 @@ import { Tags } from "lucide-react";
 import { SELF, apiPath } from "~/platform/api/paths";
 import type { UserPlan } from "~/platform/api/schema";
 import { planSummary, resetLabel } from "./terms";
-import { editAction, removeAtOnce } from "~/platform/kinds/kind";
+import { editAction, removeConfirmed } from "~/platform/kinds/kind";
 import { kindPages } from "~/platform/kinds/kindPages";
 import { useList } from "~/platform/live/useList";
 import { EditPlan, NewPlan } from "./PlanForm";
@@ -29,5 +29,5 @@ export const { List, Item } = kindPages<UserPlan>({
     },
   ],
   create: { label: "New plan", form: NewPlan },
-  actions: [editAction(EditPlan), removeAtOnce((id) => apiPath("plans/{userPlan}", id))],
+  actions: [editAction(EditPlan), removeConfirmed((id) => apiPath("plans/{userPlan}", id))],
 });

@@ -1,6 +1,6 @@
 import { SELF, apiPath } from "~/platform/api/paths";
 import type { Exit } from "~/platform/api/types/vpn";
-import { editAction, removeAtOnce } from "~/platform/kinds/kind";
+import { editAction, removeConfirmed } from "~/platform/kinds/kind";
 import { kindPages } from "~/platform/kinds/kindPages";
 import { useStreamed } from "~/platform/live/useList";
 import { EditExit, NewExit } from "./ExitForm";
@@ -32,5 +32,5 @@ export const { List: Exits, Item } = kindPages<Exit>({
     { name: "Probe URL", of: (exit) => exit.probeUrl },
   ],
   create: { label: "New exit", form: NewExit },
-  actions: [editAction(EditExit), removeAtOnce((id) => apiPath("exits/{exit}", id))],
+  actions: [editAction(EditExit), removeConfirmed((id) => apiPath("exits/{exit}", id))],
 });

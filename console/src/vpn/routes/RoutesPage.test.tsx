@@ -52,5 +52,6 @@ test("a split list is created, edited and used by a route", async ({ page, enter
   await page.getByRole("button", { name: "Save" }).click();
   await expect(row(page, "Europe")).toContainText("All but Banks");
   await page.getByRole("button", { name: "Remove Banks" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Remove", exact: true }).click();
   await expect(page.getByText("is in use by 'Europe'").first()).toBeVisible();
 });

@@ -4,7 +4,7 @@ import { SELF, apiPath } from "~/platform/api/paths";
 import { asProblem } from "~/platform/api/problem";
 import type { SplitList } from "~/platform/api/types/vpn";
 import { useWriteReason } from "~/platform/session/useWriteReason";
-import { editAction, removeAtOnce } from "~/platform/kinds/kind";
+import { editAction, removeConfirmed } from "~/platform/kinds/kind";
 import { kindPages } from "~/platform/kinds/kindPages";
 import { useStreamed } from "~/platform/live/useList";
 import { IconButton } from "~/platform/ui/IconButton";
@@ -39,7 +39,7 @@ export const { List: SplitLists, Item } = kindPages<SplitList>({
   create: { label: "New split list", form: NewSplitList },
   actions: [
     editAction(EditSplitList),
-    removeAtOnce((id) => apiPath("split-lists/{splitList}", id)),
+    removeConfirmed((id) => apiPath("split-lists/{splitList}", id)),
   ],
 });
 

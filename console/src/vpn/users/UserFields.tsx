@@ -24,7 +24,10 @@ export function expiryIn(days: number, zone: string): string {
 export function UserFields() {
   const form = useEnclosingForm<"UpdateUserRequest">();
   const { session } = useSession();
-  const plans = useList(apiPath("plans")).items ?? [];
+  const allowed = session.reseller?.plans ?? [];
+  const plans = (useList(apiPath("plans")).items ?? []).filter(
+    ({ id }) => allowed.length === 0 || allowed.includes(id) || id === form.initial.plan,
+  );
   const plan = plans.find(({ id }) => id === form.values.plan);
   // A newly chosen plan supplies the user's settings.
   const fromPlan = form.values.plan !== "" && form.values.plan !== form.initial.plan;

@@ -75,9 +75,10 @@ export function UserMenu(props: {
       <MenuItem
         icon={<RotateCcw size={14} />}
         reason={reason ?? (user.usedBytes === 0 ? "Nothing is used yet" : undefined)}
-        onSelect={() => onVerb(user, "reset")}
+        onSelect={() => show("reset-user", user.id)}
       >
-        Reset usage to 0
+        {" "}
+        Reset usage to 0…
       </MenuItem>
       <MenuItem
         icon={<KeyRound size={14} />}

@@ -1,3 +1,4 @@
+import { exact } from "~/platform/util/time";
 import { useQuery } from "@tanstack/react-query";
 import { Pencil, QrCode } from "lucide-react";
 import { call } from "~/platform/api/client";
@@ -38,6 +39,7 @@ export default itemPage<User>({
     { name: "Plan", of: (user) => user.planName },
     { name: "Routes", of: (user) => user.routeNames.join(", ") || "All" },
     { name: "Reset", of: (user) => resetLabel(user.reset) },
+    { name: "Next reset", of: ({ status }) => status.nextResetAt && exact(status.nextResetAt) },
     { name: "Device limit", of: (user) => user.deviceLimit },
     { name: "Address limit", of: (user) => user.addressLimit },
     { name: "Speed", of: (user) => user.speedLimitMbps && `${user.speedLimitMbps} Mbit/s` },

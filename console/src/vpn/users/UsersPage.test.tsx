@@ -35,6 +35,7 @@ test("a limited user is reset, disabled, enabled, deleted and restored", async (
   };
   await expect(farid).toContainText("Limited");
   await act("Reset usage to 0");
+  await page.getByRole("dialog").getByRole("button", { name: "Reset usage", exact: true }).click();
   await expect(farid).toContainText("Active");
   await act("Disable: cut off at once");
   await expect(farid).toContainText("Disabled");

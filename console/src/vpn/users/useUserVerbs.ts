@@ -7,12 +7,12 @@ import { useLive } from "~/platform/live/hooks";
 import { showToast, warn } from "~/platform/ui/toasts";
 import { showTrashed } from "~/platform/trash/undo";
 
-export type UserVerb = "enable" | "disable" | "reset" | "delete";
+export type UserVerb = "enable" | "disable" | "delete";
 
 const DONE: Record<UserVerb, string> = {
   enable: "enabled",
   disable: "disabled",
-  reset: "reset to 0",
+
   delete: "deleted",
 };
 
@@ -48,8 +48,7 @@ function send(user: User, verb: UserVerb): Promise<User | undefined> {
         body: { enabled: verb === "enable" },
         requestId,
       });
-    case "reset":
-      return call(apiPath("users/{user}:reset", user.id), { method: "POST", requestId });
+
     case "delete":
       return call(apiPath("users/{user}", user.id), { method: "DELETE", requestId });
   }

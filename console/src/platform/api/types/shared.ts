@@ -6,7 +6,7 @@ import type * as api from "~/platform/api/schema";
  */
 export type Meta = Pick<
   api.User,
-  "id" | "name" | "generation" | "createdAt" | "labels" | "revision"
+  "id" | "name" | "generation" | "createdAt" | "labels" | "revision" | "conditions"
 >;
 
 export type Permission = api.Admin["role"];

@@ -3,7 +3,7 @@ import { useEffect, useSyncExternalStore } from "react";
 
 interface Draft {
   text: string;
-  /** The digest of the version that the edit started from. */
+  /** The digest or the id of the version that the edit started from. */
   digest: string;
 }
 

@@ -1,0 +1,7 @@
+/**
+ * Removes the command line's options from a message of the API. It names them in parentheses, after
+ * words that hold for the console too.
+ */
+export function withoutOptions(message: string): string {
+  return message.replaceAll(/ \(--[a-z][^()]*\)/g, "");
+}
