@@ -35,6 +35,7 @@ jobs:
           - test --long --shard=15
           - test --long --shard=16
           - test --long --shard=17
+          - test --long --shard=18
           # Each run has a new seed, and prints it.
           - chaos --minutes 120
           - fuzz 10m

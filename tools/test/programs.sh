@@ -144,8 +144,8 @@ export_cloud_init() {
 # Builds the images that the chosen tests boot, and tells the tests where they are.
 export_guest_images() {
     local images=()
-    ! grep -qE '(TotalLoss|ChaosTest|Guest|VirtualMachine|Migration|Qemu)[^. ]*$' <<<"$classes" ||
-        images+=(tiny)
+    ! grep -qE '(TotalLoss|ChaosTest|HealthTest|Guest|VirtualMachine|Migration|Qemu)[^. ]*$' \
+        <<<"$classes" || images+=(tiny)
     ! grep -qE '\.(DebianGuest|GuestImport)Test$' <<<"$classes" || images+=(debian)
     ! grep -qE '\.(SharedHost|DebianPackage|Debian13|ImperfectServers)Test$' <<<"$classes" ||
         images+=(debian13)

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalDouble;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -149,8 +151,8 @@ final class ChaosCheckersTest {
             POWER_CUT:w2 | alarm   | node_lost       | Node 'w1' is lost.       | node_lost
             SHUTDOWN:w1  | alarm   | node_lost       | Node 'w1' is lost.       | node_lost
             SHUTDOWN:w1  | warning | volume_failover | It failed over.          | volume_failover
-            MAINTENANCE  | alarm   | cluster_state   | It is degraded.          | cluster_state
-            PARTITION:m1 | alarm   | cluster_state   | It is degraded.          |
+            MAINTENANCE  | alarm   | service_down    | It is down.              | service_down
+            PARTITION:m1 | alarm   | vote_missing    | A vote is missing.       |
             PARTITION:w1 | notice  | instance_exited | It exited (exit code 0). | instance_exited
             CHANGE       | notice  | node_ready      | Node 'w1' is ready.      |
             """)
@@ -166,5 +168,17 @@ final class ChaosCheckersTest {
         List<StatusChecker.LostNode> lost = List.of(new StatusChecker.LostNode(time, "w1"));
 
         assertFound(StatusChecker.check(List.of(), lost, timeline(steps)), expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"110 140 175, 172, Active", "110 140 175, 165,", "110 140 ok 175, 172,", "110 140 175, 180,"})
+    void theClusterIsNotGreenAfterAMinuteOfFailures(String requests, double green, @Nullable String expected) {
+        List<SilenceChecker.ProbeResult> results = Stream.of(requests.split(" "))
+                .map(end -> new SilenceChecker.ProbeResult(
+                        "close",
+                        end.equals("ok") ? OptionalDouble.empty() : OptionalDouble.of(Double.parseDouble(end))))
+                .toList();
+
+        assertFound(SilenceChecker.check(results, List.of(green), timeline("POWER_CUT:w1")), expected);
     }
 }

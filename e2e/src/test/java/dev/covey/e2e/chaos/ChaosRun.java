@@ -32,15 +32,16 @@ final class ChaosRun {
 
     ChaosRun(ChaosCluster cluster) {
         this.cluster = cluster;
+        var traffic = new TrafficWorkload(cluster);
         workloads = List.of(
-                new TrafficWorkload(cluster),
+                traffic,
                 new DataLimitWorkload(cluster),
                 new CallWorkload(cluster),
                 new SingletonWorkload(cluster),
                 new VirtualMachineWorkload(cluster),
                 new ApiWorkload(cluster),
                 new MountWorkload(cluster),
-                new StatusObserver(cluster));
+                new StatusObserver(cluster, traffic));
     }
 
     /** Plays rounds for as long as there are any, and returns the findings, one in a line. */

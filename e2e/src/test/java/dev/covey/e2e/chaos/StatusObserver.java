@@ -9,16 +9,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Watches what the cluster says about itself: the nodes' states, the events and the doctor. */
+/** Watches what the cluster says about itself: its own state, the nodes' states, the events and the doctor. */
 final class StatusObserver implements ChaosWorkload {
     private final ChaosCluster cluster;
     private final List<StatusChecker.LostNode> lost = new CopyOnWriteArrayList<>();
     private final Map<String, ClusterEvent> events = new ConcurrentHashMap<>();
+    private final List<Double> green = new CopyOnWriteArrayList<>();
+    private final TrafficWorkload traffic;
     private int rounds;
 
-    StatusObserver(ChaosCluster cluster) {
+    StatusObserver(ChaosCluster cluster, TrafficWorkload traffic) {
+        this.traffic = traffic;
         this.cluster = cluster;
     }
 
@@ -34,6 +38,11 @@ final class StatusObserver implements ChaosWorkload {
                             && node.at("/status/state").asString("").equals("Lost"))
                     .forEach(node -> lost.add(
                             new StatusChecker.LostNode(time, node.path("name").asString())));
+            ApiReply own = ChaosCluster.call(cluster.master(), client -> client.get("/v1/clusters/self"));
+            if (own.staleSeconds().isEmpty()
+                    && own.json().at("/status/state").asString("").equals("Active")) {
+                green.add(time);
+            }
         } catch (CliException e) {
             // The writers check whether the API may be unavailable.
         }
@@ -74,6 +83,9 @@ final class StatusObserver implements ChaosWorkload {
 
     @Override
     public List<ChaosFinding> findings(ChaosTimeline timeline) {
-        return StatusChecker.check(List.copyOf(events.values()), List.copyOf(lost), timeline);
+        return Stream.concat(
+                        StatusChecker.check(List.copyOf(events.values()), List.copyOf(lost), timeline).stream(),
+                        SilenceChecker.check(traffic.results(), List.copyOf(green), timeline).stream())
+                .toList();
     }
 }

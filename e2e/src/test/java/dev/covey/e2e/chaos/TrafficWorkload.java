@@ -9,6 +9,7 @@ import dev.covey.e2e.lab.RunningProcess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -112,6 +113,21 @@ final class TrafficWorkload implements ChaosWorkload {
                 () -> assertThat(lab.bytesCounted()).isBetween(served - slack - servedDuringRestores, served + slack));
         cluster.log("%,d requests and downloads, of which %d failed; %,d bytes served, %,d counted"
                 .formatted(output().lines().count(), failures().size(), served, lab.bytesCounted()));
+    }
+
+    /** Returns how all requests have ended, in their order. */
+    List<SilenceChecker.ProbeResult> results() {
+        return output().lines()
+                .map(line -> line.split(" ", 4))
+                .filter(fields -> fields.length == 4
+                        ? fields[3].startsWith("failed")
+                        : fields.length == 2 && fields[1].equals("ok"))
+                .map(fields -> new SilenceChecker.ProbeResult(
+                        fields[0],
+                        fields.length == 2
+                                ? OptionalDouble.empty()
+                                : OptionalDouble.of(cluster.clock.ofNanos(Long.parseLong(fields[2])))))
+                .toList();
     }
 
     private List<TrafficChecker.Failure> failures() {

@@ -43,6 +43,7 @@ final class DocumentedCommandsTest {
             "docs/users.md",
             "docs/traffic-and-devices.md",
             "docs/command-line.md",
+            "docs/health.md",
             "docs/troubleshooting.md",
             "docs/servers.md");
 

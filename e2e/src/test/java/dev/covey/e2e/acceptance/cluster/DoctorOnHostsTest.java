@@ -79,7 +79,7 @@ final class DoctorOnHostsTest {
             awaitEvent("Node 'work': This machine paused for");
             awaitOutput(worker, "doctor --quick", "This machine paused for", "The disk of 'three' is full");
             cluster.three.run("umount -l /var/lib/covey/agent");
-            awaitEvent("Node 'three': The disk has space again");
+            awaitEvent(" s: Node 'three': The disk is full");
         }
 
         private void faultsOfThePathAreNamed() {

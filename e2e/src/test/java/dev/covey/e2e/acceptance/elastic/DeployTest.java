@@ -133,6 +133,10 @@ final class DeployTest {
                 .contains("| no such table", "rolled back")
                 .endsWith("exit 1\n");
         assertThat(page(8000)).isEqualTo("two a");
+        assertThat(covey("service logs shop --since 1h --grep 'SUCH (table|row)' -i"))
+                .as("the logs of replaced instances")
+                .contains("shop-1 ", "no such table");
+        assertThat(covey("service logs shop --until 1h")).isEqualTo("exit 0\n");
     }
 
     @Test
@@ -216,8 +220,8 @@ final class DeployTest {
                 .contains("nightly upload", "Read-only")
                 .endsWith("exit 7\n");
         assertThat(covey("job runs app-report")).containsPattern("app-report-run-.*exit code 7");
-        assertThat(covey("cluster logs app-report")).contains("nightly upload");
-        assertThat(covey("events")).contains("Job 'app-report' has a failed run");
+        assertThat(covey("job logs app-report")).contains("nightly upload");
+        VpnTestCluster.until("the alarm", () -> covey("events").contains("Job 'app-report' has a failed run"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.covey.e2e.acceptance.elastic;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.covey.e2e.acceptance.ClassCluster;
 import dev.covey.e2e.acceptance.PodmanSetup;
@@ -281,7 +282,9 @@ final class ProjectTest {
         shell("covey instance exec bulk-db-1 -- sh -c 'cat /dev/zero >/db/rest'");
         assertThat(shell(insert.formatted("b", 100))).doesNotEndWith("exit 0\n");
         awaitOutput("covey volume show bulk-data", "Degraded");
-        assertThat(shell("covey project show bulk; covey events")).contains("Volume 'bulk-data' is full");
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(shell("covey project show bulk; covey events"))
+                        .contains("Volume 'bulk-data' is full"));
 
         assertThat(shell(deploy.formatted(""))).endsWith("exit 0\n");
         awaitOutput("covey volume show bulk-data", "Ready");

@@ -133,7 +133,9 @@ final class GuestDatabaseTest {
 
         until("it has failed over", BOUND, () -> lab.workerOf("db").equals("two"));
         assertThat(rows("db")).isEqualTo(300);
-        assertThat(lab.covey("events")).contains("Instance 'bare' is blocked", "Instance 'parent' is blocked");
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(lab.covey("events"))
+                        .contains("Instance 'bare' is blocked", "Instance 'parent' is blocked"));
         lab.powerOn(one);
         for (String instance : List.of("bare", "parent")) {
             assertThat(rows(instance)).as(instance).isEqualTo(300);

@@ -1,6 +1,7 @@
 package dev.covey.e2e.acceptance.guests;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.covey.e2e.acceptance.ClassCluster;
 import dev.covey.e2e.acceptance.GuestLab;
@@ -139,7 +140,9 @@ final class GuestsInPlannedWorkTest {
 
         VpnTestCluster.until(
                 "the volume is blocked", () -> state(lab, "volumes/data").equals("Blocked"));
-        assertThat(alarms(lab)).anyMatch(text -> text.contains("'covey instance failover db --yes'"));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() ->
+                        assertThat(alarms(lab)).anyMatch(text -> text.contains("'covey instance failover db --yes'")));
         VpnTestCluster.until(
                 "it is fenced, and still waits",
                 () -> lab.covey("instance show db").contains("lacks up to"));
@@ -181,7 +184,9 @@ final class GuestsInPlannedWorkTest {
         VpnTestCluster.until(
                 "the status names the command", () -> lab.covey("status").contains(command));
         assertThat(state(lab, "instances/notes")).isEqualTo("Blocked");
-        assertThat(alarms(lab)).anyMatch(text -> text.startsWith("Instance 'notes' is blocked."));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() ->
+                        assertThat(alarms(lab)).anyMatch(text -> text.startsWith("Instance 'notes' is blocked.")));
 
         lab.covey(command);
 

@@ -2,11 +2,13 @@ package dev.covey.e2e.acceptance.masters;
 
 import static dev.covey.e2e.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.covey.e2e.acceptance.ClassCluster;
 import dev.covey.e2e.acceptance.TestMachines;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -83,7 +85,9 @@ final class LinksTest {
             assertThat(machines.covey(one, "events --last 200")).contains(down);
             cluster.repairThePreferredLink();
             until("the warning ends", () -> !machines.covey(one, "status").contains("link0 is down"));
-            assertThat(machines.covey(one, "events --last 200")).contains("link0 is up again");
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(machines.covey(one, "events --last 200"))
+                            .containsPattern("Resolved after .*: link0 is down"));
         }
 
         void aLinkCanBeRemovedWhileItIsUsed() {

@@ -132,7 +132,7 @@ final class MasterRolesTest {
                     () -> machines.covey(two, "master remove one --plan").contains("may lose 0 more instead of 1"));
             until(
                     "it is refused", // on a busy machine the masters may be electing
-                    () -> machines.tried(two, "master remove one --yes").contains("use --force"));
+                    () -> machines.tried(two, "master remove one --yes").contains("(--force)"));
         }
 
         /** The founder of old joins like any other, and finds its way whenever it is killed. */

@@ -150,9 +150,8 @@ final class PowerCutTest {
             until(
                     "all is well",
                     () -> machines.exit(master, "doctor --quick") == 0
-                            && TestMachines.answer(master, "/v1/clusters/self")
-                                    .at("/status/warnings")
-                                    .isEmpty());
+                            && TestMachines.answer(master, "/v1/clusters/self").findValuesAsString("type").stream()
+                                    .noneMatch(type -> type.matches("clock_.*|certificate_.*|node_lost")));
             System.out.println(machines.covey(master, "events"));
             assertThat(machines.covey(master, "cert list")).doesNotContainIgnoringCase("expired");
             Instant soon = Instant.now().plus(Duration.ofMinutes(1));

@@ -108,7 +108,7 @@ final class WitnessTest {
         private void itLeaves(RunningProcess witness) {
             assertThat(machines.covey(two, "node remove third --plan"))
                     .contains("one witness less", "may lose 0 more instead of 1");
-            assertThat(machines.tried(two, "node remove third --yes")).contains("use --force");
+            assertThat(machines.tried(two, "node remove third --yes")).contains("(--force)");
             machines.covey(two, "node remove third --yes --force");
             until("one vote is left", () -> votes(two) == 1);
             assertThat(witness.await(BOUND)).isNotZero();

@@ -40,7 +40,7 @@ final class InboundProbesTest {
         machines.covey(one, "inbound create on-two --node two --port 443 --route other --masquerade" + " 10.77.0.20");
         String subscription = "curl -fsk '%s?format=links'".formatted(machines.value(one, "user link first"));
 
-        until("both are withdrawn", () -> machines.covey(one, "status").contains("and 1 more are not offered"));
+        until("both are withdrawn", () -> machines.covey(one, "status").split("Inbound .* is not offered").length > 2);
         assertThat(machines.covey(one, "status")).contains("Degraded");
         assertThat(machines.covey(one, "inbound list"))
                 .contains("Unreachable from your servers", "Masquerade site unavailable");

@@ -85,8 +85,8 @@ record SellerChapter(VpnServiceTest.Hosts hosts, String route) {
                 .until(() ->
                         asked("exits/" + route).at("/status/state").asString().equals("Down"));
         System.out.printf("an exit was reported down after %d ms%n", millisSince(begun));
+        await("the fault").until(() -> hosts.cluster().covey("status").contains("is down, so its traffic is blocked"));
         assertThat(hosts.cluster().covey("events")).contains("is down, so its traffic is blocked");
-        await("the warning").until(() -> hosts.cluster().covey("status").contains("Exits are down"));
         assertThat(exit(SubscribedApp.XRAY, EchoInternet.DOMESTIC)).isEqualTo(BLOCKED);
         covey("exit update " + route + " --when-down direct");
         awaitExit(EchoInternet.DOMESTIC, worker);
