@@ -36,8 +36,7 @@ final class ApplicationBreakages {
                 onWorker("A container is paused", "paused", "podman pause %s", "podman unpause %s"),
                 onWorker("A container's processes are stopped", "stopped", signal("STOP"), signal("CONT")),
                 fullVolume(),
-                frozenVolume(),
-                stoppedMachine());
+                frozenVolume());
     }
 
     void delete() {
@@ -148,9 +147,9 @@ final class ApplicationBreakages {
     private ClusterBreakage frozenVolume() {
         // It refuses any file system but the volume's own.
         String freeze = """
-                set -e; at=$(podman inspect \\
-                  -f '{{range .Mounts}}{{if eq .Destination "/data"}}{{.Source}}{{end}}{{end}}' %s)
-                findmnt -no SOURCE -T "$at" | grep -q ^/dev/loop; fsfreeze %s "$(findmnt -no TARGET -T "$at")"
+                set -ex; pid=$(podman inspect -f '{{.State.Pid}}' %s)
+                grep ' /data ' /proc/$pid/mounts | tee /dev/stderr | grep -q ^/dev/loop
+                fsfreeze %s /proc/$pid/root/data
                 """;
         BooleanSupplier writes = writer("frozen", "ice");
         return new ClusterBreakage(
@@ -165,7 +164,8 @@ final class ApplicationBreakages {
                 writes);
     }
 
-    private ClusterBreakage stoppedMachine() {
+    /** It needs a round of its own, or it would share the alarm of the paused containers. */
+    ClusterBreakage stoppedMachine() {
         int own = ++port;
         lab.covey("image import tiny " + TestImages.path("tiny.qcow2"));
         lab.covey("instance create machine %s --node three --port %d:80 --no-wait".formatted(GuestLab.TINY, own));

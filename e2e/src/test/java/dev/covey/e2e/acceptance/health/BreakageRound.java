@@ -49,12 +49,12 @@ final class BreakageRound {
         Views broken;
         try {
             for (ClusterBreakage each : breakages) {
-                each.damage().run();
-                begun.put(each, Instant.now());
+                damage(each).ifPresent(at -> begun.put(each, at));
             }
             awaitAtMost(
                     ALARM_WITHIN.plusSeconds(30),
-                    () -> breakages.stream().allMatch(each -> !alarmsOf(each).isEmpty()));
+                    () -> begun.keySet().stream()
+                            .allMatch(each -> !alarmsOf(each).isEmpty()));
             broken = views(screenshot);
         } finally {
             begun.keySet().forEach(each -> each.repair().run());
@@ -78,6 +78,18 @@ final class BreakageRound {
                         repaired.status(),
                         messages.stream().map(Object::toString).collect(Collectors.joining("\n")))
                 .isEmpty();
+    }
+
+    /** A breakage that cannot be applied fails the round, but does not hide the others' rows. */
+    private Optional<Instant> damage(ClusterBreakage breakage) {
+        try {
+            breakage.damage().run();
+            return Optional.of(Instant.now());
+        } catch (IllegalStateException e) {
+            disagreements.add(breakage.name() + " was not applied: " + e.getMessage());
+            System.out.println(disagreements.getLast());
+            return Optional.empty();
+        }
     }
 
     private String compare(ClusterBreakage each, Instant at, Views broken, Views repaired) {

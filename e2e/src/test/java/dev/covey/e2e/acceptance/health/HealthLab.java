@@ -41,7 +41,7 @@ final class HealthLab {
             trap exit TERM
             echo ok >/www/health
             while :; do
-                mode=$(wget -T 3 -qO- http://10.77.0.20:8000/$1 2>/dev/null)
+                mode=$(timeout 3 wget -qO- http://10.77.0.20:8000/$1 2>/dev/null)
                 case $mode in
                 [0-9]) echo "giving up"; exit $mode ;;
                 memory) exec tail /dev/zero ;;

@@ -35,6 +35,7 @@ final class HealthTest {
         var applications = new ApplicationBreakages(lab, 8100);
         try {
             new BreakageRound(lab, applications.create()).run("applications");
+            new BreakageRound(lab, List.of(applications.stoppedMachine())).run("machine");
         } finally {
             applications.delete();
         }
