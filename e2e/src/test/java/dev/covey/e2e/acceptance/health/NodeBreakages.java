@@ -42,7 +42,7 @@ record NodeBreakages(HealthLab lab) {
                         stopped(
                                 "The VPN core hangs",
                                 "masked",
-                                "Probes fail",
+                                "core",
                                 "xray",
                                 () -> NetworkBreakages.shakesHands(lab, lab.three, 7002)),
                         new ClusterBreakage(
