@@ -62,6 +62,9 @@ public final class XrayDriver implements VpnDriver {
 
     private static final int MAX_FAILED_READINGS = 20;
 
+    /** A reading that fails after this time has waited for the core in vain. */
+    private static final Duration HANGS_AFTER = Duration.ofSeconds(9);
+
     private final CoreHome home;
     private final CoreProcess processes;
     private final ConfigCompiler compiler;
@@ -71,6 +74,7 @@ public final class XrayDriver implements VpnDriver {
     private final ConnectionLog log;
     private final List<OnDemandTimer> timers;
     private final TaskRunner tasks;
+    private final Clock clock;
     private final HostPrograms programs;
     private final CoreSupervisor supervisor;
     private final ClientEnforcer enforcer;
@@ -89,6 +93,9 @@ public final class XrayDriver implements VpnDriver {
 
     /** The core that lacks a feature which is in use, and that is restarted after its next reading. */
     private volatile String outgrownCore = "";
+
+    /** The core that has left its last reading unanswered. */
+    private volatile String hungCore = "";
 
     private volatile boolean connectedSinceReading;
     private volatile Map<Long, Bytes> lastCounters = Map.of();
@@ -110,6 +117,7 @@ public final class XrayDriver implements VpnDriver {
         this.log = new ConnectionLog(home.connectionLog(), clock, ConnectionLog.MAX_BYTES);
         this.vacant = new VacantAccounts(ids);
         this.tasks = tasks;
+        this.clock = clock;
         this.programs = host.programs();
         this.alerts = new CoreAlerts(home, tasks, () -> listener.run());
         this.memoryBytes = settings.memoryBytes();
@@ -169,6 +177,9 @@ public final class XrayDriver implements VpnDriver {
         listen();
         CoreProcess.Running process = supervisor.ensureRunning().core();
         String running = process.epoch();
+        if (running.equals(hungCore)) {
+            throw new DriverException("The VPN core of its worker does not answer. It is restarted if that lasts.");
+        }
         if (!running.equals(core)) {
             coreIsCurrent = process.staleSettings().isEmpty() && connections.isCurrent();
             loadBbr();
@@ -456,6 +467,7 @@ public final class XrayDriver implements VpnDriver {
     }
 
     private Optional<TrafficReading> read(CoreSupervisor.CoreHandle handle) {
+        long begun = clock.nanos();
         try {
             connectedSinceReading = false;
             // A stale core is about to be restarted, and may be too old to list its clients.
@@ -464,6 +476,7 @@ public final class XrayDriver implements VpnDriver {
             TrafficReading reading =
                     CounterReading.of(handle.core().epoch(), handle.api().counters(), clients.keySet());
             failedReadings = 0;
+            setHungCore("");
             quietCore = clients.isEmpty() && reading.users().equals(lastCounters) ? reading.core() : "";
             lastCounters = reading.users();
             enforcer.checkActive(clients);
@@ -473,11 +486,21 @@ public final class XrayDriver implements VpnDriver {
         } catch (DriverException e) {
             LOG.warn("cannot read the core's counters: {}", e.getMessage());
             quietCore = "";
+            if (clock.since(begun).compareTo(HANGS_AFTER) > 0) {
+                setHungCore(handle.core().epoch());
+            }
             if (++failedReadings >= MAX_FAILED_READINGS) {
-                alerts.raise(HostAlert.Cause.CORE_CRASHED, "The VPN core stopped responding, and was killed.");
+                alerts.raise(HostAlert.Cause.CORE_RESTARTED, "The VPN core was restarted because it did not answer.");
                 supervisor.kill(handle);
             }
             return Optional.empty();
+        }
+    }
+
+    private void setHungCore(String epoch) {
+        if (!epoch.equals(hungCore)) {
+            hungCore = epoch;
+            listener.run();
         }
     }
 

@@ -55,6 +55,20 @@ final class CoreLifeTest extends XrayFixture {
     }
 
     @Test
+    void aCoreThatHangsServesNothingUntilItAnswersAgain() throws Exception {
+        String first = driver.ensureRunning();
+        HostPrograms.system().output("sh", "-c", "kill -STOP " + core().pid());
+        try {
+            assertThat(driver.read()).isEmpty();
+            assertThatThrownBy(driver::ensureRunning).hasMessageContaining("does not answer");
+        } finally {
+            HostPrograms.system().output("sh", "-c", "kill -CONT " + core().pid());
+        }
+        assertThat(driver.read()).isPresent();
+        assertThat(driver.ensureRunning()).isEqualTo(first);
+    }
+
+    @Test
     void aCoreOutlivesItsDriverAndIsTakenOverWithItsUsersAndCounters() throws Exception {
         String core = driver.ensureRunning();
         InboundConfig inbound = inbound("a", RealCore.freePort());
