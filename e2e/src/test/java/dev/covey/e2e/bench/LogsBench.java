@@ -34,6 +34,8 @@ record LogsBench(BenchReport report) {
             int pieces = report.quick() ? 100 : 1000;
             GuestLab lab = new GuestLab(machines, true);
             lab.master.run(PIECE);
+            // Logs may take only 5 % of their disk.
+            lab.master.run("mount -m -t tmpfs -o size=40g logs /var/lib/covey/agent/instance-logs");
             lab.covey("image import noisy /root/noisy.tar");
             lab.covey(
                     "instance create noisy --image noisy --memory 64M -- sh -c 'i=0; while [ $((i += 1)) -le %d ]; do cat /piece; sleep 0.04; done; echo finished; sleep 1d'"
@@ -46,6 +48,8 @@ record LogsBench(BenchReport report) {
                     BOUND, "for _ in $(seq %d); do cat /root/image/piece; done >/root/plain; sync".formatted(pieces));
             long kept = lab.covey("instance logs noisy --grep refused").lines().count();
             report.publish(BenchResult.alone("logs/kept", 100.0 * kept / pieces, "%", BenchTarget.atLeast(100)));
+            report.publish(BenchResult.free(
+                    "logs/no-search", seconds(lab.master, machines.command("instance logs noisy --lines 1")), "s"));
             SEARCHES.forEach((name, pattern) -> report.publish(new BenchResult(
                     "logs/" + name,
                     seconds(lab.master, machines.command("instance logs noisy --grep " + pattern)),

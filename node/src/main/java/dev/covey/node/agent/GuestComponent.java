@@ -345,6 +345,8 @@ public final class GuestComponent implements AgentProduct {
         desired.onChange(this::wake);
         restarts.onRequested(this::wake);
         context.images().onSettled(this::wake);
+        StepLoop collector = loop("log-collector", engines.docker().logCollector());
+        engines.docker().logCollector().onChange(collector::wake);
         reconcilers.forEach(StepLoop::start);
         Stream.of(
                         filter,
@@ -354,7 +356,7 @@ public final class GuestComponent implements AgentProduct {
                         space,
                         standby,
                         loop("instance-logs", engines.logs()),
-                        loop("log-collector", engines.docker().logCollector()))
+                        collector)
                 .forEach(StepLoop::start);
     }
 

@@ -17,7 +17,6 @@ import dev.covey.agent.platform.hoststate.ResourceKeeper;
 import dev.covey.model.guests.archive.ImageArchive;
 import dev.covey.model.json.Json;
 import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.runtime.task.StepLoop;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
@@ -295,7 +294,7 @@ public final class DockerEngine implements InstanceEngine {
     }
 
     /** Returns what copies the containers' output. Its steps are up to the caller. */
-    public StepLoop.Step logCollector() {
+    public LogCollector logCollector() {
         return logs;
     }
 

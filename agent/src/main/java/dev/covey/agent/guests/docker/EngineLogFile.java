@@ -34,6 +34,7 @@ final class EngineLogFile implements Closeable {
     private static final int MAX_LINE_BYTES = 32 << 10;
 
     private static final int BATCH_BYTES = 512 << 10;
+    private static final String GAP = "[covey: lines are missing here, which were written while the agent was stopped]";
 
     /** How an engine writes a line. */
     enum Format {
@@ -65,10 +66,15 @@ final class EngineLogFile implements Closeable {
     /** The archive has the lines up to this time from an earlier agent. */
     private long knownNanos;
 
+    /** Whether the first line of the file should be one of those. */
+    private boolean beginsKnown;
+
     private String lastTime = "";
     private long lastNanos;
 
-    EngineLogFile(Path file, Format format, long knownNanos, Target target) {
+    /** Continues after the archive's last line, which an earlier container of the instance may have written. */
+    EngineLogFile(Path file, Format format, Instant created, long knownNanos, Target target) {
+        this.beginsKnown = knownNanos > LogArchive.nanos(created);
         this.file = file;
         this.format = format;
         this.knownNanos = knownNanos;
@@ -136,6 +142,10 @@ final class EngineLogFile implements Closeable {
         } catch (DateTimeException | ProblemException _) {
             return; // what a power cut has left
         }
+        if (beginsKnown && piece.nanos() > knownNanos) {
+            batch.add(new OutputLine(piece.nanos(), true, true, Json.utf8(GAP)));
+        }
+        beginsKnown = false;
         if (piece.nanos() <= knownNanos) {
             return;
         }

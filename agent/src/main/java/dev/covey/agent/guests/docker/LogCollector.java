@@ -10,6 +10,7 @@ import dev.covey.wire.v1.InstanceItem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,13 +26,15 @@ public final class LogCollector implements StepLoop.Step {
     private static final Logger LOG = LoggerFactory.getLogger(LogCollector.class);
     private static final Duration INTERVAL = Duration.ofMillis(200);
     private static final Duration WHILE_BUSY = Duration.ofMillis(10);
-    private static final Duration WITHOUT_CONTAINERS = Duration.ofSeconds(1);
+    private static final Duration WITHOUT_CONTAINERS = Duration.ofMinutes(1);
     private static final long BUSY_BYTES = 256 << 10;
 
     private final LogArchive archive;
     private final DockerConnection docker;
     private final AppliedSettings applied;
     private final Map<String, Watched> watched = new ConcurrentHashMap<>();
+
+    private volatile Runnable wake = () -> {};
 
     /** One container. Its monitor is held while its file is read. */
     private final class Watched {
@@ -48,6 +51,7 @@ public final class LogCollector implements StepLoop.Step {
             file = new EngineLogFile(
                     Path.of(inspected.path("LogPath").asString("")),
                     podman ? EngineLogFile.Format.PODMAN : EngineLogFile.Format.DOCKER,
+                    Instant.parse(inspected.required("Created").asString()),
                     archive.lastNanos(instance),
                     lines -> archive.append(source, created.getVersion(), lines));
         }
@@ -90,6 +94,11 @@ public final class LogCollector implements StepLoop.Step {
         this.applied = applied;
     }
 
+    /** Registers what runs the next step when there is a new container, which may write a lot at once. */
+    public void onChange(Runnable listener) {
+        wake = listener;
+    }
+
     LogArchive archive() {
         return archive;
     }
@@ -117,6 +126,7 @@ public final class LogCollector implements StepLoop.Step {
                         instance,
                         new Watched(
                                 instance, inspected, applied.find(instance).orElse(InstanceItem.getDefaultInstance())));
+                wake.run();
             }
         } catch (IOException | InstanceException e) {
             LOG.debug("cannot find the log of instance {}", instance, e);

@@ -12,11 +12,13 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 
 /**
  * Finds the lines that match an extended regular expression. It runs grep, which users know, and which is faster than
@@ -25,15 +27,29 @@ import java.util.function.BooleanSupplier;
 record LinePattern(String expression, boolean ignoreCase) {
     private static final TimeLimit TIME_LIMIT = TimeLimit.of(Duration.ofMinutes(2));
     private static final int FILES_AT_ONCE = 2_000;
+    private static final int PROCESSES = Math.min(4, Runtime.getRuntime().availableProcessors());
 
     /** Some short expressions need gigabytes. */
     private static final String MEMORY_LIMIT = "--as=" + (256 << 20);
 
-    /** Returns the numbers, from 0, of the matching lines of each file. One that is deleted meanwhile has none. */
-    Map<String, BitSet> matches(List<String> files, BooleanSupplier cancelled) throws IOException {
-        Map<String, BitSet> found = new HashMap<>();
-        for (int from = 0; from < files.size() && !cancelled.getAsBoolean(); from += FILES_AT_ONCE) {
-            search(files.subList(from, Math.min(files.size(), from + FILES_AT_ONCE)), found);
+    /** Returns where the matching lines of each file begin. One that is deleted meanwhile has none. */
+    Map<String, IntStream.Builder> matches(List<String> files, BooleanSupplier cancelled) throws IOException {
+        Map<String, IntStream.Builder> found = new ConcurrentHashMap<>();
+        Optional<IOException> failure = files.stream()
+                .gather(Gatherers.windowFixed(Math.clamp(Math.ceilDiv(files.size(), PROCESSES), 1, FILES_AT_ONCE)))
+                .takeWhile(_ -> !cancelled.getAsBoolean())
+                .gather(Gatherers.mapConcurrent(PROCESSES, some -> {
+                    try {
+                        search(some, found);
+                        return Optional.<IOException>empty();
+                    } catch (IOException e) {
+                        return Optional.of(e);
+                    }
+                }))
+                .flatMap(Optional::stream)
+                .findFirst();
+        if (failure.isPresent()) {
+            throw failure.get();
         }
         return found;
     }
@@ -51,7 +67,7 @@ record LinePattern(String expression, boolean ignoreCase) {
 
     /** The expression is its input, because every user can read arguments. */
     private ExternalProgram grep(List<String> files) {
-        List<String> command = new ArrayList<>(List.of("prlimit", MEMORY_LIMIT, "nice", "grep", "-EaHnsZ", "-f", "-"));
+        List<String> command = new ArrayList<>(List.of("prlimit", MEMORY_LIMIT, "nice", "grep", "-EaHbsZ", "-f", "-"));
         if (ignoreCase) {
             command.add("-i");
         }
@@ -59,22 +75,22 @@ record LinePattern(String expression, boolean ignoreCase) {
         return ExternalProgram.of(command).variables(Map.of("LC_ALL", "C.UTF-8"));
     }
 
-    private void search(List<String> files, Map<String, BitSet> found) throws IOException {
+    private void search(List<String> files, Map<String, IntStream.Builder> found) throws IOException {
         try (RunningProgram grep =
                 grep(files).errorsTo(ProcessBuilder.Redirect.DISCARD).start(TIME_LIMIT)) {
             try (OutputStream input = grep.input()) {
                 input.write(Json.utf8(expression));
             }
-            // Each line is FILE NUL NUMBER : TEXT.
+            // Each line is FILE NUL OFFSET : TEXT. Line numbers would take half as long again.
             var _ = LineSplitter.split(grep.output(), (line, from, to) -> {
                 int name = LineSplitter.indexOf(line, from, to, '\0');
                 int number = LineSplitter.indexOf(line, name, to, ':');
                 if (number < to) {
                     found.computeIfAbsent(
-                                    new String(line, from, name - from, StandardCharsets.UTF_8), _ -> new BitSet())
-                            .set(Integer.parseInt(
-                                            new String(line, name + 1, number - name - 1, StandardCharsets.US_ASCII))
-                                    - 1);
+                                    new String(line, from, name - from, StandardCharsets.UTF_8),
+                                    _ -> IntStream.builder())
+                            .accept(Integer.parseInt(
+                                    new String(line, name + 1, number - name - 1, StandardCharsets.US_ASCII)));
                 }
             });
             if (grep.awaitExit() > 1 && files.stream().allMatch(file -> new File(file).exists())) {

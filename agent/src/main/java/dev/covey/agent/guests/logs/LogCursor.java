@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
@@ -19,6 +20,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Reads some of the archive's logs in order of time. Each call goes on where the last has ended. For one thread. */
 public final class LogCursor {
@@ -83,9 +85,15 @@ public final class LogCursor {
         if (pattern.isPresent()) {
             Function<Part, String> file =
                     part -> part.segment().text().toAbsolutePath().toString();
-            Map<String, BitSet> matches =
+            Map<String, IntStream.Builder> matches =
                     pattern.get().matches(parts.stream().map(file).toList(), cancelled);
-            parts.forEach(part -> part.lines().and(matches.getOrDefault(file.apply(part), new BitSet())));
+            parts.removeIf(part -> !matches.containsKey(file.apply(part)));
+            for (Part part : parts) {
+                part.lines()
+                        .and(part.segment()
+                                .linesAt(Objects.requireNonNull(matches.get(file.apply(part)))
+                                        .build()));
+            }
         }
         if (first && query.hasLines()) {
             for (List<Part> group : parts.stream()

@@ -5,12 +5,16 @@ import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * A part of an instance's log, as two files that only grow. {@code NANOS-VERSION.log} has nothing but the lines, so
@@ -95,6 +99,17 @@ record LogSegment(Path directory, long firstNanos, int version, long lastNanos, 
         }
     }
 
+    /** Returns the numbers of the lines that begin at some offsets of the text; none if it has expired meanwhile. */
+    BitSet linesAt(IntStream offsets) throws IOException {
+        BitSet found = new BitSet();
+        try (Reader reader = open()) {
+            offsets.forEach(offset -> found.set(reader.first(line -> reader.end(line) > offset)));
+        } catch (NoSuchFileException _) {
+            found.clear();
+        }
+        return found;
+    }
+
     /** Maps its files. Throws {@link NoSuchFileException} if it has expired meanwhile. */
     Reader open() throws IOException {
         @SuppressWarnings("MustBeClosedChecker") // the reader closes it
@@ -137,14 +152,19 @@ record LogSegment(Path directory, long firstNanos, int version, long lastNanos, 
 
         /** Returns the number of the first line that is not older than a time. */
         int firstFrom(long nanos) {
+            return first(line -> nanos(line) >= nanos);
+        }
+
+        /** Returns the first line for which something holds that also holds for all later ones. */
+        private int first(IntPredicate reached) {
             int low = 0;
             int high = index.limit() / ENTRY_BYTES;
             while (low < high) {
                 int middle = (low + high) >>> 1;
-                if (nanos(middle) < nanos) {
-                    low = middle + 1;
-                } else {
+                if (reached.test(middle)) {
                     high = middle;
+                } else {
+                    low = middle + 1;
                 }
             }
             return low;

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,7 @@ final class EngineLogFileTest {
         return new EngineLogFile(
                 file,
                 format,
+                Instant.EPOCH,
                 knownNanos,
                 batch -> batch.forEach(line ->
                         lines.add((line.error() ? "! " : "") + new String(line.text(), StandardCharsets.UTF_8))));
@@ -73,5 +75,16 @@ final class EngineLogFileTest {
             log.copy();
         }
         assertThat(lines).containsExactly("rotated", "new");
+    }
+
+    @Test
+    void whatTheEngineHasDroppedWithoutAnAgentIsMarked() throws IOException {
+        append(podman(5, "stdout F late") + podman(6, "stdout F later"));
+        try (EngineLogFile log =
+                open(EngineLogFile.Format.PODMAN, Duration.ofSeconds(1).toNanos())) {
+            log.copy();
+        }
+        assertThat(lines).hasSize(3).endsWith("late", "later");
+        assertThat(lines.getFirst()).contains("lines are missing");
     }
 }
