@@ -1,9 +1,9 @@
-import { useState } from "react";
 import type { Cluster } from "~/platform/api/types/cluster";
 import { MountFields } from "~/guests/volumes/VolumeFields";
 import { FieldRow } from "~/platform/ui/Field";
-import { COMMAND, variables } from "~/platform/forms/codecs";
+import { COMMAND } from "~/platform/forms/codecs";
 import { useElasticForm } from "./useElasticForm";
+import { VariablesField } from "~/guests/instances/VariablesField";
 import { FormDialog } from "~/platform/forms/FormDialog";
 import { HostPortsField } from "./HostPortsField";
 import { useRollout } from "./useRollout";
@@ -12,7 +12,6 @@ import { useRollout } from "./useRollout";
 export default function WorkloadElastic({ item, onClose }: { item: Cluster; onClose(): void }) {
   const form = useElasticForm(item);
   const action = useRollout(item.id, onClose);
-  const [known] = useState(item.elastic?.environment);
   const job = item.elastic?.job ?? false;
   const single = item.elastic?.maxSize === 1;
   return (
@@ -39,15 +38,7 @@ export default function WorkloadElastic({ item, onClose }: { item: Cluster; onCl
         <form.Text name="runAs" label="User" optional placeholder="the image's" />
         <form.Text name="workingDirectory" label="Directory" optional placeholder="the image's" />
       </FieldRow>
-      <form.Area
-        name="environment"
-        label="Environment"
-        as={variables(known)}
-        optional
-        mono
-        placeholder="MODE=production"
-        hint="NAME=VALUE sets a variable, a name alone keeps it, and deleting a line removes it."
-      />
+      <VariablesField names={item.elastic?.environment} />
       {job ? (
         <form.Text name="cron" label="Schedule" optional help placeholder="30 2 * * *" />
       ) : (

@@ -1,9 +1,9 @@
-import { useState } from "react";
 import { apiPath } from "~/platform/api/paths";
 import type { Instance } from "~/platform/api/types/instance";
 import { AccessFields } from "./AccessFields";
 import { byId } from "~/platform/forms/choices";
-import { COUNT_OR_NONE, variables } from "~/platform/forms/codecs";
+import { COUNT_OR_NONE } from "~/platform/forms/codecs";
+import { VariablesField } from "./VariablesField";
 import { FormDialog } from "~/platform/forms/FormDialog";
 import { SecretFields } from "~/guests/secrets/SecretFields";
 import { useEdit } from "~/platform/forms/useEdit";
@@ -25,7 +25,6 @@ import { PORT_PAIRS, settingsOf } from "./settings";
 export default function EditInstance({ item, onClose }: { item: Instance; onClose(): void }) {
   const form = useEditForm("UpdateInstanceRequest", settingsOf(item));
   const edit = useEdit("instances", item, apiPath("instances/{instance}", item.id), onClose);
-  const [known] = useState(item.environment);
   const vm = item.guest?.vm ?? false;
   const images = useItems("images").items.filter(
     (image) =>
@@ -65,17 +64,7 @@ export default function EditInstance({ item, onClose }: { item: Instance; onClos
         hint="The worker's port, then the instance's."
       />
       <AccessFields />
-      {vm ? null : (
-        <form.Area
-          name="environment"
-          label="Environment"
-          as={variables(known)}
-          optional
-          mono
-          placeholder="MODE=production"
-          hint="NAME=VALUE sets a variable, a name alone keeps it, and deleting a line removes it."
-        />
-      )}
+      {vm ? null : <VariablesField names={item.environment} />}
       {vm ? null : <SecretFields />}
       <More label="More">
         <ClassField vm={vm} />
