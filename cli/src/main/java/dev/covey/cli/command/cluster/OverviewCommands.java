@@ -44,7 +44,10 @@ final class OverviewCommands {
             Api.Cluster cluster = Api.Cluster.of(report.cluster());
             output.lines(facts(cluster, Api.Masters.of(report.masters())));
             faults(cluster).forEach(fault -> output.lines(lines(fault)));
-            cluster.status().warnings().forEach(w -> output.note("Warning: " + CellFormatter.text(w)));
+            cluster.status().warnings().stream()
+                    .filter(warning -> faults(cluster).stream()
+                            .noneMatch(fault -> fault.message().equals(warning)))
+                    .forEach(warning -> output.note("Warning: " + CellFormatter.text(warning)));
         }
         report.finish(output);
     }

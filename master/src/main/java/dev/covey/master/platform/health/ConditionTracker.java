@@ -206,14 +206,17 @@ public final class ConditionTracker {
 
         private void announce(String row, HealthCondition condition, List<HealthCondition> followers) {
             announcements.add(new Announcement(row, condition.cause(), now));
-            String others = followers.stream()
-                    .filter(each -> !each.subject().equals(condition.subject()))
-                    .findFirst()
-                    .map(first -> " It also affects '%s'%s."
+            List<String> names = followers.stream()
+                    .map(HealthCondition::name)
+                    .filter(name -> !name.equals(condition.name()))
+                    .distinct()
+                    .toList();
+            String others = names.isEmpty()
+                    ? ""
+                    : " It also affects '%s'%s."
                             .formatted(
-                                    first.name(),
-                                    followers.size() > 1 ? " and %d more".formatted(followers.size() - 1) : ""))
-                    .orElse("");
+                                    names.getFirst(),
+                                    names.size() > 1 ? " and %d more".formatted(names.size() - 1) : "");
             events.put(
                     row,
                     new EventSpec(
