@@ -81,4 +81,12 @@ final class HealthTest {
         DamagedRows.write(lab.one, "r/user/" + lab.api("users/boris").path("id").asString());
         lab.browse("unreadable row", Map.of());
     }
+
+    @Test
+    @Order(6)
+    void aSearchOfLogsNamesTheWorkerThatItCouldNotAsk() {
+        lab.four.unplug();
+        assertThat(lab.one.run(lab.machines.command("instance logs lonely --since 1h") + " 2>&1; echo exit $?"))
+                .contains("Worker 'four' could not be asked", "exit 1");
+    }
 }

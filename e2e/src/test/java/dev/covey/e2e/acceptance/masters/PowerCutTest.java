@@ -150,8 +150,13 @@ final class PowerCutTest {
             until(
                     "all is well",
                     () -> machines.exit(master, "doctor --quick") == 0
-                            && TestMachines.answer(master, "/v1/clusters/self").findValuesAsString("type").stream()
-                                    .noneMatch(type -> type.matches("clock_.*|certificate_.*|node_lost")));
+                            && TestMachines.answer(master, "/v1/clusters/self")
+                                    .path("conditions")
+                                    .valueStream()
+                                    .allMatch(each -> each.path("impact")
+                                                    .asString()
+                                                    .equals("advice")
+                                            || each.path("type").asString().equals("node_slow")));
             System.out.println(machines.covey(master, "events"));
             assertThat(machines.covey(master, "cert list")).doesNotContainIgnoringCase("expired");
             Instant soon = Instant.now().plus(Duration.ofMinutes(1));
