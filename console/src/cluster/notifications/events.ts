@@ -1,11 +1,12 @@
 import type { HealthCondition } from "~/platform/api/schema";
 import type { Event } from "~/platform/api/types/work";
 
-/** Warnings that leave nothing to repair. Every other reason, also a new one, counts. */
+/** Warnings that are over, or else become a condition. Every other reason counts. */
 const HARMLESS: ReadonlySet<string> = new Set([
   "core_overloaded",
   "core_restarted",
   "instance_exited",
+  "instance_failed",
   "instance_moved",
   "master_swap",
   "usage_gap",
