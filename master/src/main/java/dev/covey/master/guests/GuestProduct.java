@@ -58,6 +58,7 @@ import dev.covey.master.guests.networks.NetworkController;
 import dev.covey.master.guests.networks.NetworkKind;
 import dev.covey.master.guests.networks.SegmentAssignments;
 import dev.covey.master.guests.networks.SegmentView;
+import dev.covey.master.guests.networks.TunnelHealthRule;
 import dev.covey.master.guests.placement.VolumeContactController;
 import dev.covey.master.guests.placement.VolumeGrowthController;
 import dev.covey.master.guests.placement.VolumeHealthRule;
@@ -109,11 +110,12 @@ public record GuestProduct(List<SecretConsumer> secretConsumers, List<BackupSubj
     public Stream<HealthRule> healthRules() {
         return Stream.concat(
                 Stream.of(
+                        TunnelHealthRule.RULE,
                         VolumeHealthRule.RULE,
                         InstanceHealthRule.create(),
                         RepositoryHealthRule.REPOSITORIES,
                         RepositoryHealthRule.COVERAGE),
-                // A fault of a pool or a network shows in the volumes, instances and nodes that it affects.
+                // A fault of a pool or a network shows in the volumes, instances, nodes and tunnels that it affects.
                 HealthRule.cannotFail(
                         GuestKinds.IMAGE,
                         GuestKinds.FLAVOR,

@@ -217,7 +217,8 @@ final class ForwardTest {
                 List.of(new NodeMetrics.InstanceMetrics(
                         "web-1", 0.25, 9, new NodeMetrics.ContentionFigures(0.5, 0.5, 1), false)),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
         active.telemetry.update(new NodeMetrics.Beat(figures, Set.of()));
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(standby.telemetry.latest()).containsExactly(figures));

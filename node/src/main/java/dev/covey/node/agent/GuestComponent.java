@@ -5,6 +5,7 @@ import dev.covey.agent.guests.docker.ContainerMigration;
 import dev.covey.agent.guests.docker.ContainerUsage;
 import dev.covey.agent.guests.docker.DockerEngine;
 import dev.covey.agent.guests.docker.EngineChoice;
+import dev.covey.agent.guests.docker.LogCollector;
 import dev.covey.agent.guests.docker.RuntimeFilesGuard;
 import dev.covey.agent.guests.egress.GuestEgressFilter;
 import dev.covey.agent.guests.instances.AssignmentHistory;
@@ -190,7 +191,7 @@ public final class GuestComponent implements AgentProduct {
 
     @Override
     public void addTo(Metrics.Builder metrics) {
-        metrics.addAllInstances(sampler.read());
+        metrics.addAllInstances(sampler.read()).addAllSilentPeers(tunnels.silentPeers());
     }
 
     @Override
@@ -345,19 +346,19 @@ public final class GuestComponent implements AgentProduct {
         desired.onChange(this::wake);
         restarts.onRequested(this::wake);
         context.images().onSettled(this::wake);
-        StepLoop collector = loop("log-collector", engines.docker().logCollector());
-        engines.docker().logCollector().onChange(collector::wake);
+
         reconcilers.forEach(StepLoop::start);
-        Stream.of(
-                        filter,
-                        loop("gauge", sampler),
-                        loop("disks", disks),
-                        pools,
-                        space,
-                        standby,
-                        loop("instance-logs", engines.logs()),
-                        collector)
+        Stream.of(filter, loop("gauge", sampler), loop("disks", disks), pools, space, standby)
                 .forEach(StepLoop::start);
+        startLogs();
+    }
+
+    private void startLogs() {
+        LogCollector collector = engines.docker().logCollector();
+        StepLoop copying = loop("log-collector", collector);
+        collector.onChange(copying::wake);
+        copying.start();
+        loop("instance-logs", engines.logs()).start();
     }
 
     private void startDiskGuards(LocalBlocks blocks) {

@@ -7,6 +7,7 @@ import dev.covey.master.platform.metrics.NodeMetrics.InstanceMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics.LinkMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics.MemberMetrics;
 import dev.covey.master.platform.metrics.UplinkCounters;
+import dev.covey.model.DisplayNames;
 import dev.covey.wire.v1.BalancerTraffic;
 import dev.covey.wire.v1.InstanceLoad;
 import dev.covey.wire.v1.LinkReport;
@@ -84,7 +85,12 @@ final class HeartbeatMetricsParser {
                 metrics.getBalancersList().stream()
                         .limit(MAX_INSTANCES)
                         .map(HeartbeatMetricsParser::balancer)
-                        .toList());
+                        .toList(),
+                Optional.of(metrics.getSilentPeersList().stream()
+                                .limit(MAX_INSTANCES)
+                                .map(key -> DisplayNames.prefix(key, 44))
+                                .toList())
+                        .filter(keys -> !keys.isEmpty()));
         return new Beat(
                 figures,
                 users,

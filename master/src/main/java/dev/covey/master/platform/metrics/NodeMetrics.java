@@ -1,5 +1,6 @@
 package dev.covey.master.platform.metrics;
 
+import dev.covey.master.platform.http.OmittedIfEmpty;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.Set;
  * @param online users seen within the last minute
  * @param at cluster time
  * @param clockAheadMillis how far its wall clock was ahead of cluster time; absent while that is not settled
+ * @param silentPeers the public keys of the workers that do not answer through its tunnel; absent if there are none
  */
 public record NodeMetrics(
         String node,
@@ -30,7 +32,8 @@ public record NodeMetrics(
         List<LinkMetrics> links,
         List<InstanceMetrics> instances,
         List<MemberMetrics> members,
-        List<BalancerMetrics> balancers) {
+        List<BalancerMetrics> balancers,
+        @OmittedIfEmpty Optional<List<String>> silentPeers) {
     /** Copies the lists. */
     public NodeMetrics {
         inbounds = List.copyOf(inbounds);

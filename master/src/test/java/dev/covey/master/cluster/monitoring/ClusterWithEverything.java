@@ -167,7 +167,8 @@ final class ClusterWithEverything {
                 List.of(),
                 List.of(
                         new NodeMetrics.BalancerMetrics("balancer", 30, 2),
-                        new NodeMetrics.BalancerMetrics("made-up", 30, 2)));
+                        new NodeMetrics.BalancerMetrics("made-up", 30, 2)),
+                Optional.empty());
         fixture.telemetry.update(new NodeMetrics.Beat(sample, Set.of(1L)));
     }
 

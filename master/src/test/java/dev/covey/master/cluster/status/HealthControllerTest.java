@@ -399,7 +399,8 @@ class HealthControllerTest {
                 links,
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     @Test

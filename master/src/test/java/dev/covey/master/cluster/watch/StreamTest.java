@@ -98,7 +98,8 @@ final class StreamTest {
                             List.of(),
                             List.of(),
                             List.of(),
-                            List.of()),
+                            List.of(),
+                            Optional.empty()),
                     Set.of()));
             EventReader.Event figures = events.next(e -> e.name().equals("metrics.put"));
             assertThat(figures.data().path("node").asString()).isEqualTo("m1");

@@ -43,7 +43,8 @@ final class ElasticMetricsTest {
                     List.of(),
                     List.of(),
                     List.of(),
-                    traffic);
+                    traffic,
+                    Optional.empty());
             web.metrics.update(new NodeMetrics.Beat(figures, Set.of()));
         }
         web.pass(60);

@@ -33,7 +33,8 @@ class ClusterMetricsTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
         return new Beat(figures, Set.of(users), Map.of(inbound, Set.of(users)), Optional.empty());
     }
 

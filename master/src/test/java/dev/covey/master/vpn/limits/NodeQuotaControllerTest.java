@@ -128,7 +128,8 @@ final class NodeQuotaControllerTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
         metrics.update(new NodeMetrics.Beat(
                 load, Set.of(), Map.of(), Optional.of(new UplinkCounters(boot, name, received, sent))));
         bench.pass(Duration.ofSeconds(61));

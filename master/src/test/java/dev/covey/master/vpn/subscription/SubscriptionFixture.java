@@ -172,7 +172,8 @@ public final class SubscriptionFixture {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
         telemetry.update(new Beat(figures, Set.of()));
         return this;
     }

@@ -17,6 +17,7 @@ import dev.covey.wire.v1.SegmentItem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
@@ -31,6 +32,8 @@ public final class WireGuardDriver implements TunnelDriver {
 
     private static final Logger LOG = LoggerFactory.getLogger(WireGuardDriver.class);
 
+    private static final Duration OBSERVE_INTERVAL = Duration.ofSeconds(4);
+
     private final String node;
     private final String device;
     private final int port;
@@ -41,6 +44,9 @@ public final class WireGuardDriver implements TunnelDriver {
     private final NftablesTable isolation;
     private final ResourceKeeper tunnel;
     private final ResourceKeeper proxyArp;
+    private final PeerSilence silence = new PeerSilence();
+    private volatile List<String> silentPeers = List.of();
+    private long observeAt = Long.MIN_VALUE;
     private volatile boolean available;
 
     /** Whether the table may exist, as one of an earlier agent may. */
@@ -113,6 +119,9 @@ public final class WireGuardDriver implements TunnelDriver {
     public boolean reconcile(List<SegmentItem> segments, long now) throws IOException {
         WireGuardPeers peers = WireGuardPeers.of(segments);
         Set<String> deferred = handshakes.deferred(peers.byKey().keySet(), now);
+        if (peers.byKey().isEmpty()) {
+            silentPeers = silence.observe(Map.of(), now);
+        }
         if (segments.isEmpty()) {
             remove();
             return true;
@@ -127,7 +136,16 @@ public final class WireGuardDriver implements TunnelDriver {
                 .flatMap(segment -> NetworkDevice.find(BridgeNames.name(node, segment.getNetwork())).stream())
                 .flatMap(bridge -> KernelSettings.Setting.proxyArp(bridge).stream())
                 .toList()));
+        if (!peers.byKey().isEmpty() && now >= observeAt) {
+            observeAt = now + OBSERVE_INTERVAL.toNanos();
+            silentPeers = silence.observe(WireGuardStatus.read(programs, device).transfers(), now);
+        }
         return deferred.isEmpty();
+    }
+
+    /** Returns the keys of the peers that do not answer. Thread-safe. */
+    public List<String> silentPeers() {
+        return silentPeers;
     }
 
     @Override
