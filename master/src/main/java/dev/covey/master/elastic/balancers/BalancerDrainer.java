@@ -44,6 +44,14 @@ public record BalancerDrainer(Resources resources, Instant time) {
                 && observed(balancer).filter(ObservedBalancer::hasHealthyMember).isPresent();
     }
 
+    /** Whether a load balancer works, but has no healthy instance. */
+    boolean hasNobodyToServe(Resource<LoadBalancerSpec, NoStatus> balancer) {
+        return isReady(resources, balancer.spec().node())
+                && observed(balancer)
+                        .filter(report -> report.state() == ReportedState.ACTIVE && !report.hasHealthyMember())
+                        .isPresent();
+    }
+
     /** Whether it has reported that it is ready to take a floating address from a draining worker. */
     boolean knowsPredecessor(Resource<LoadBalancerSpec, NoStatus> balancer) {
         return observed(balancer)

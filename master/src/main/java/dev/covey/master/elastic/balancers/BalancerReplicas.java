@@ -59,13 +59,17 @@ public record BalancerReplicas(Resources resources, ReconcileContext situation, 
                 .toList();
         // A successor that has not heard of the handover, as during a restart of its agent, would reset connections.
         boolean prepared = predecessor.isEmpty() || successors.stream().allMatch(drainer::knowsPredecessor);
+        // A service that is stopped or down must not hold up a drain.
+        boolean standingBy =
+                existing.stream().anyMatch(b -> chosen.contains(b.spec().node()) && drainer.hasNobodyToServe(b));
         boolean reached = !chosen.isEmpty();
         for (Resource<LoadBalancerSpec, NoStatus> spare : present.values()) {
             LoadBalancerSpec next = besideInbound(on.apply(spare.spec().node()), withInbound);
             // A worker that a new site is leaving must not open the shared ports.
             boolean joins = next.sharesPorts() && !spare.spec().sharesPorts();
-            boolean replaced =
-                    !successors.isEmpty() && (prepared || spare.spec().drain().isPresent());
+            boolean replaced = successors.isEmpty()
+                    ? standingBy && drainer.hasNobodyToServe(spare)
+                    : prepared || spare.spec().drain().isPresent();
             LoadBalancerSpec wanted =
                     (joins ? spare.spec().withMembers(next.members()) : next).withDrain(drainer.next(spare, replaced));
             if (drainer.isObsolete(wanted)) {

@@ -79,6 +79,15 @@ final class WorkerDrainTest {
     }
 
     @Test
+    void aServiceWithoutAHealthyInstanceHoldsUpNoDrain() {
+        web.firewalled.addAll(List.of("w1", "w2", "w3"));
+        web.pass(5);
+        set("w1", Availability.DRAINED);
+        web.pass(100);
+        assertThat(on("w1").isIn(Phase.STOPPED)).isTrue();
+    }
+
+    @Test
     void theBalancerOfASilentAgentIsNeverClosed() {
         web.lose("w1");
         web.pass(90);
