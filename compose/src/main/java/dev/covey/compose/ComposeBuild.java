@@ -66,8 +66,12 @@ public record ComposeBuild(
                 build.get("dockerfile_inline").text(),
                 build.get("target").text(),
                 ComposeEnvironment.assignments(build.get("args"), new TreeMap<>()),
-                service.get("image").isSet()
-                        && !service.get("pull_policy").text().matches("build|never"));
+                service.get("image").isSet());
+    }
+
+    /** Returns the same build for a service that must not pull. Those that are equal make the same image. */
+    public ComposeBuild withoutPull() {
+        return new ComposeBuild(context, dockerfile, inlineDockerfile, target, arguments, false);
     }
 
     /** Omits the arguments. */

@@ -198,7 +198,7 @@ public final class ComposeProject {
                 .forEach(writableFolders::add);
         ComposeNetworks networks = new ComposeNetworks(root, services);
         List<ServiceDefinition> translated = new ArrayList<>();
-        Map<String, ComposeBuild> builds = new LinkedHashMap<>();
+        Map<String, ComposeBuild> builds = new ComposeBuilds(name, services, source).byService();
         services.forEach((service, definition) -> {
             boolean completes = services.values().stream()
                     .anyMatch(other -> other.get("depends_on")
@@ -212,9 +212,6 @@ public final class ComposeProject {
             new ComposeService(this, service, definition)
                     .translate(networks, dependencies(definition), completes)
                     .ifPresent(translated::add);
-            if (definition.get("build").isSet()) {
-                builds.put(service, ComposeBuild.of(definition, source));
-            }
         });
         return new Translation(
                 name,

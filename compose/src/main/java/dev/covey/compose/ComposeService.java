@@ -26,6 +26,7 @@ final class ComposeService {
     private static final Set<String> READ_ELSEWHERE = Set.of(
             "image",
             "build",
+            "pull_policy",
             "environment",
             "env_file",
             "ports",
@@ -124,7 +125,7 @@ final class ComposeService {
         ComposeEnvironment.of(definition, project).forEach(settings.putObject("environment")::put);
         networks.translate(name, definition, settings);
         ComposePorts.translate(project, definition, settings, networks.isInternal(name));
-        if (!job && isServer()) {
+        if (settings.path("restartPolicy").asString("").equals("onFailure") && isServer()) {
             settings.put("restartPolicy", "always");
         }
         ComposeMounts mounts = new ComposeMounts(project, name, definition);
@@ -186,19 +187,8 @@ final class ComposeService {
             case "healthcheck" -> readHealthCheck(value);
             case "deploy" -> readDeploy(value);
             case "restart" -> readRestart(value);
-            case "pull_policy" -> checkPullPolicy(value);
-            default -> checkOther(key, value);
-        }
-    }
 
-    /** The name of an image that must not be pulled may be a stranger's in the registry. */
-    private void checkPullPolicy(ComposeValue policy) {
-        if (policy.text().matches("build|never")) {
-            policy.require(
-                    definition.get("build").isSet(),
-                    "needs 'build'. Without it, each deploy pulls the image from its registry.");
-        } else if (!policy.text().equals("always")) {
-            policy.warn("is ignored: each deploy pulls the image.");
+            default -> checkOther(key, value);
         }
     }
 
@@ -283,9 +273,10 @@ final class ComposeService {
                 "must be always, unless-stopped, on-failure or no.");
         if (value.text().matches("always|unless-stopped|any")) {
             settings.put("restartPolicy", "always");
-        } else if (value.text().matches("no|false|none|on-failure:.*")) {
-            value.warn(
-                    "holds only for the exit code 0. A service that fails is always started again, unless it is a job.");
+        } else if (value.text().matches("no|false|none")) {
+            settings.put("restartPolicy", "never");
+        } else if (value.text().startsWith("on-failure:")) {
+            value.warn("has no limit here: a service that fails is always started again.");
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,7 +31,7 @@ final class ComposeProjectTest {
             cap_drop: [CAP_CHOWN]                      | /droppedCapabilities/0  | CHOWN
             environment: [discovery.type=single]       | /environment/discovery.type | single
             user: anna                                 | /restartPolicy          | onFailure
-            restart: "no"                              | /restartPolicy          | onFailure
+            restart: "no"                              | /restartPolicy          | never
             restart: unless-stopped                    | /restartPolicy          | always
             ports: ["80"]                              | /restartPolicy          | always
             healthcheck: {test: "true"}                | /restartPolicy          | always
@@ -206,5 +207,23 @@ final class ComposeProjectTest {
                 .service("hostname: '$A-$B-${C:-none}'");
 
         assertThat(service.settings().path("hostname").asString()).isEqualTo("one-two-none");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            build: ., image: app                     | image: "docker.io/library/app:latest" | true
+            build: ., image: app, pull_policy: build | image: app                            | false
+            build: ., image: app                     | image: app, pull_policy: never        | false
+            build: .                                 | image: shop-web                       | false
+            """)
+    void aServiceThatNamesTheImageOfABuildRunsThatBuild(String web, String worker, boolean pullsFirst) {
+        var translation = project.translate(
+                "name: shop\nservices: {web: {%s}, worker: {%s}, db: {image: \"app:2\"}}".formatted(web, worker));
+
+        assertThat(translation.errors()).isEmpty();
+        assertThat(translation.builds()).containsOnlyKeys("web", "worker");
+        assertThat(Set.copyOf(translation.builds().values()))
+                .singleElement()
+                .returns(pullsFirst, ComposeBuild::pullsFirst);
     }
 }

@@ -61,7 +61,10 @@ public final class ProjectDeployer implements AutoCloseable {
     private final ComposeProject.Translation project;
     private final String source;
     private final Map<String, ComposeBuild> builds = new LinkedHashMap<>();
-    private final Map<String, String> built = new HashMap<>();
+
+    /** The digest of the image that each build has made. */
+    private final Map<ComposeBuild, String> built = new HashMap<>();
+
     private final Api.ProjectPlan plan;
 
     /**
@@ -193,7 +196,8 @@ public final class ProjectDeployer implements AutoCloseable {
                 project.definition()
                         .withOrigin(project.origin().ifSmall())
                         .mapServices(service -> builds.containsKey(service.name())
-                                ? service.withBuilt(built.getOrDefault(service.name(), ProjectDefinition.UNBUILT))
+                                ? service.withBuilt(built.getOrDefault(
+                                        builds.get(service.name()).withoutPull(), ProjectDefinition.UNBUILT))
                                 : service),
                 source,
                 takeOver);
@@ -269,9 +273,9 @@ public final class ProjectDeployer implements AutoCloseable {
     }
 
     private void buildAll(ProjectUploader uploader) {
-        if (built.size() < builds.size()) {
+        if (!builds.isEmpty()) {
             ImageBuilder builder = new ImageBuilder(local);
-            builds.forEach((service, build) -> built.computeIfAbsent(service, _ -> {
+            builds.forEach((service, build) -> built.computeIfAbsent(build.withoutPull(), _ -> {
                 ImageBuilder.BuiltImage image =
                         builder.build(project.name() + "-" + service, build, plan.architecture());
                 uploader.image(service, image);
