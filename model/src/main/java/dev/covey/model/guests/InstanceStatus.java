@@ -100,17 +100,24 @@ public record InstanceStatus(
         }
     }
 
-    /**
-     * Returns whether this generation of an instance has exited with 0, and so stays stopped under the policy
-     * on-failure.
-     */
+    /** Returns whether this generation of an instance has exited with 0, and stays stopped. */
     public boolean hasCompleted(InstanceSpec spec, long generation) {
+        return staysStopped(spec, generation)
+                && lastExit.filter(InstanceExit::isCompletion).isPresent();
+    }
+
+    /** Returns whether this generation of an instance has exited, and its restart policy leaves it stopped. */
+    public boolean staysStopped(InstanceSpec spec, long generation) {
         return state == State.STOPPED
                 && spec.wantsToRun()
-                && spec.onWorker()
-                        .filter(each -> each.options().restart() == InstanceOptions.RestartPolicy.ON_FAILURE)
-                        .isPresent()
                 && applied.filter(each -> each.generation() == generation).isPresent()
-                && lastExit.filter(InstanceExit::isCompletion).isPresent();
+                && spec.onWorker()
+                        .flatMap(each ->
+                                lastExit.filter(exit -> switch (each.options().restart()) {
+                                    case ALWAYS -> false;
+                                    case ON_FAILURE -> exit.isCompletion();
+                                    case NEVER -> exit.isCausedByInstance();
+                                }))
+                        .isPresent();
     }
 }

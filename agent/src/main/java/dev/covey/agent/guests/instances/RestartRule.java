@@ -10,6 +10,8 @@ enum RestartRule {
     /** Like {@link #ON_FAILURE}, but the exit code counts only if the agent saw it end on a running host. */
     UNTIL_DONE,
     NEVER,
+    /** Like {@link #NEVER}, but only an end that the agent saw on a running host counts. */
+    UNTIL_EXIT,
     /** Like {@link #NEVER}, and it does not start again after a power cut either. */
     ONCE;
 
@@ -18,6 +20,7 @@ enum RestartRule {
             case "onFailure" -> ON_FAILURE;
             case "untilDone" -> UNTIL_DONE;
             case "never" -> NEVER;
+            case "untilExit" -> UNTIL_EXIT;
             case "once" -> ONCE;
             default -> ALWAYS;
         };
@@ -34,6 +37,7 @@ enum RestartRule {
             case ALWAYS -> false;
             case ON_FAILURE -> exit.endedCleanly();
             case UNTIL_DONE -> byItself && exit.isCompletion();
+            case UNTIL_EXIT -> byItself && exit.isCausedByInstance();
             case NEVER, ONCE -> true;
         };
     }

@@ -7,6 +7,7 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandSequence;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.InstanceOptions;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.guests.storage.VolumeMount;
@@ -34,6 +35,9 @@ final class ServiceVolumes {
     InstanceSpec complete(InstanceSpec template) {
         WorkerInstanceSpec asked = template.onWorker().orElseThrow();
         requireLevel(asked);
+        if (asked.options().restart() == InstanceOptions.RestartPolicy.NEVER) {
+            FeatureLevel.of(changes.resources().view()).require(3, "A service that is never restarted");
+        }
         WorkerInstanceSpec next = present.map(
                         old -> AutomaticMounts.carry(changes.resources(), service, old, succeeding(old, asked)))
                 .orElse(asked);

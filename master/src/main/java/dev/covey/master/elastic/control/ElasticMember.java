@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param idle whether no load balancer reports a connection to it
  * @param routersInTouchSince see {@link MemberRouters#inTouchSince}
  * @param worker id of its worker or cloud; empty while it has none
+ * @param ended whether it has failed, and its restart policy forbids another start, and so a replacement
  */
 @Copyable
 record ElasticMember(
@@ -32,7 +33,8 @@ record ElasticMember(
         boolean scaleInProtected,
         boolean idle,
         Instant routersInTouchSince,
-        String worker)
+        String worker,
+        boolean ended)
         implements ElasticMemberBuilder.With {
 
     ElasticMember asDisplaced() {
@@ -53,7 +55,7 @@ record ElasticMember(
 
     /** Returns whether the instance has failed its checks for longer than the cluster allows. */
     boolean isOverdue(LifecyclePolicy lifecycle, Instant now) {
-        return hasBeen(Presence.SILENT, lifecycle.timeout(seen.starting()), now);
+        return !ended && hasBeen(Presence.SILENT, lifecycle.timeout(seen.starting()), now);
     }
 
     /** Returns whether an instance without new connections is idle, unhealthy or past the drain timeout. */

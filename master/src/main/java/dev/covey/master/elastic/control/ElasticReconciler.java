@@ -289,6 +289,7 @@ final class ElasticReconciler {
         Optional<String> deadline = members.stream()
                 .filter(m -> !(spec.shape() instanceof WorkloadShape.StatefulService)
                         && m.stays()
+                        && !m.ended()
                         && m.hasBeen(ElasticState.Presence.SILENT, NOTICE_AFTER, context.time()))
                 .findFirst()
                 .map(m -> DeadlineNotice.pending(name(m), m, spec.lifecycle()));

@@ -64,6 +64,9 @@ record FailureDetector(ElasticSpec spec, ElasticState state, Resources resources
     }
 
     private Optional<String> cause(ElasticMember member) {
+        if (member.ended() && member.seen().crashCount() > 0) {
+            return Optional.of("an instance has ended");
+        }
         if (member.isOverdue(spec.lifecycle(), now)) {
             return Optional.of("its instances did not answer within " + DeadlineNotice.startup(spec.lifecycle()));
         }

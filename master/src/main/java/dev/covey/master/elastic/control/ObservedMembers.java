@@ -140,7 +140,12 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
                 instance.spec().ports().isEmpty()
                         || (!healthReports.isEmpty() && healthReports.stream().allMatch(o -> o == Health.IDLE)),
                 inTouchSince,
-                instance.status().map(InstanceStatus::node).orElse(""));
+                instance.status().map(InstanceStatus::node).orElse(""),
+                is == Presence.SILENT
+                        && instance.status()
+                                .filter(status -> status.staysStopped(
+                                        instance.spec(), instance.meta().generation()))
+                                .isPresent());
     }
 
     /** Returns the health that follows from the report of an instance's worker, whatever the load balancers say. */

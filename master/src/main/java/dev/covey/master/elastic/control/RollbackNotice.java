@@ -39,8 +39,17 @@ public final class RollbackNotice {
         String example = example(resources, instance);
         String noun = refused.shape().noun();
         if (restored.isEmpty()) {
-            return "The %s does not work with image '%s': %s. It keeps trying until you change or delete it.%s"
-                    .formatted(noun, image, cause, example);
+            boolean ended = instance.status()
+                    .filter(status ->
+                            status.staysStopped(instance.spec(), instance.meta().generation()))
+                    .isPresent();
+            return "The %s does not work with image '%s': %s.%s%s"
+                    .formatted(
+                            noun,
+                            image,
+                            cause,
+                            ended ? "" : " It keeps trying until you change or delete it.",
+                            example);
         }
         if (SecretBinding.isRotated(restored.get(), refused.member())) {
             return ("The update with image '%s' and a secret's new value was rolled back: %s."

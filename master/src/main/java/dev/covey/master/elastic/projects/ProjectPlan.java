@@ -386,4 +386,15 @@ final class ProjectPlan {
                                         member.spec(), member.meta().generation()))
                                 .isPresent());
     }
+
+    /** Returns whether an instance has failed, and neither its restart policy nor a request starts it again. */
+    static boolean hasFailedForGood(Resource<WorkerInstanceSpec, InstanceStatus> member) {
+        long generation = member.meta().generation();
+        return member.spec().pendingRequest().isEmpty()
+                && member.status()
+                        .filter(status -> status.staysStopped(member.spec(), generation))
+                        .filter(status -> !status.hasCompleted(member.spec(), generation)
+                                || !member.spec().ports().isEmpty())
+                        .isPresent();
+    }
 }

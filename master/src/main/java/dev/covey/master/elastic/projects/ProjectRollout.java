@@ -10,6 +10,7 @@ import dev.covey.master.elastic.control.VersionHistory;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.HealthCheckState;
 import dev.covey.master.guests.groups.JobRun;
+import dev.covey.master.guests.instances.tasks.RestartMember;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.model.ProblemException;
@@ -145,6 +146,10 @@ final class ProjectRollout {
         String key = (direction == Direction.BACK ? "back:" : "") + service.name();
         commit("write " + service.name(), "name %s, service %s".formatted(target.name(), service.name()), changes -> {
             int version = new DeploySteps(target, owner.seals()).write(changes, service);
+            if (before.filter(old -> old.version() == version && direction == Direction.FORWARD)
+                    .isPresent()) {
+                startEnded(changes, service);
+            }
             ProjectDeployJob.updateVersion(changes, job, target.id(), row -> {
                 Map<String, Integer> rollouts = new TreeMap<>(row.rollouts());
                 rollouts.put(key, version);
@@ -176,6 +181,17 @@ final class ProjectRollout {
                         HealthCheck.of(listener),
                         owner.rollouts().clock().nanos(),
                         settling));
+    }
+
+    /** As in Docker, a deploy starts a service that has failed and was left stopped. */
+    private void startEnded(ChangeSequence changes, ServiceDefinition service) {
+        String id = target.existing(changes.resources(), service.name())
+                .orElseThrow()
+                .id();
+        ProjectPlan.members(changes.resources(), id)
+                .filter(ProjectPlan::hasFailedForGood)
+                .toList()
+                .forEach(member -> changes.add(new RestartMember(member.id())));
     }
 
     private boolean isReady(String name) throws InterruptedException {
@@ -214,7 +230,7 @@ final class ProjectRollout {
             case COMPLETE -> isServing(name, service, spec, resources);
             case RELEASING, PROGRESSING, SUPERSEDED -> waiting(name, status.message());
             case FAILED ->
-                (released && !hasWaited(service, FIRST_CRASHES_END))
+                (released && !hasEnded(resources, service) && !hasWaited(service, FIRST_CRASHES_END))
                         ? waiting(name, status.message())
                         : fail(name, service, status);
             case ROLLED_BACK, BLOCKED, PAUSED, DEFERRED -> fail(name, service, status);
@@ -240,7 +256,8 @@ final class ProjectRollout {
                 .findAny()
                 .isPresent();
         if (state.healthy() < Math.min(state.size(), spec.scale().minSize()) || predecessor) {
-            if (hasWaited(service, spec.lifecycle().timeout(true).plus(service.settling()))) {
+            if (hasEnded(resources, service)
+                    || hasWaited(service, spec.lifecycle().timeout(true).plus(service.settling()))) {
                 throw failure(name, state.status().why());
             }
             return waiting(name, state.status().why());
@@ -265,6 +282,10 @@ final class ProjectRollout {
         }
         job.log(healthy);
         return true;
+    }
+
+    private static boolean hasEnded(Resources resources, Written service) {
+        return ProjectPlan.members(resources, service.id()).anyMatch(ProjectPlan::hasFailedForGood);
     }
 
     private void logRelease(String name, Written service, ElasticState state) throws InterruptedException {

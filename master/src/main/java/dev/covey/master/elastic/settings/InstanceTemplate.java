@@ -58,7 +58,8 @@ import java.util.Optional;
  * @param together Affinity group: its instances share a worker.
  * @param protect Whether its volumes are replicated to another worker, where it starts if its own worker is lost. Like
  *     any singleton, it stops while its worker reaches no master.
- * @param restartPolicy Whether an instance that exits with 0 starts again (always), or has completed (onFailure).
+ * @param restartPolicy Whether an instance starts again after each exit (always), only after a failure (onFailure), or
+ *     not (never).
  * @param files Archives that are mounted read-only, or that fill the new volume at their path.
  */
 public record InstanceTemplate(
@@ -93,7 +94,7 @@ public record InstanceTemplate(
         @Setting(byDefault = "\"\"", label = "WORD") String together,
         @Setting(byDefault = "false") boolean protect,
 
-        @Setting(byDefault = "\"always\"", option = "--restart", label = "always|onFailure")
+        @Setting(byDefault = "\"always\"", option = "--restart", label = "always|onFailure|never")
         InstanceOptions.RestartPolicy restartPolicy,
 
         @Setting(byDefault = "[]", option = Setting.NO_OPTION)
@@ -105,10 +106,6 @@ public record InstanceTemplate(
 
     public InstanceTemplate {
         stateful |= !volumes.isEmpty() || !hostPorts.isEmpty() || protect;
-        FieldChecks.require(
-                restartPolicy != InstanceOptions.RestartPolicy.NEVER,
-                "restartPolicy",
-                "must be always or onFailure. Use a job for a command that must not be repeated.");
         FieldChecks.require(
                 stateful || together.isEmpty(),
                 "together",

@@ -448,8 +448,10 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
 
     private static void addMembership(InstanceItem.Builder item, InstanceSpec.Owner owner, InstanceOptions options) {
         item.setService(owner.cluster());
-        if (options.restart() == InstanceOptions.RestartPolicy.ON_FAILURE) {
-            item.setRestartPolicy("untilDone");
+        switch (options.restart()) {
+            case ON_FAILURE -> item.setRestartPolicy("untilDone");
+            case NEVER -> item.setRestartPolicy("untilExit");
+            case ALWAYS -> {}
         }
     }
 
