@@ -208,6 +208,11 @@ final class EngineNetworking implements HostResource {
     }
 
     @Override
+    public boolean asksEngine() {
+        return true;
+    }
+
+    @Override
     public String remedy() {
         return podman
                 ? "Run 'podman network reload --all' on that node."

@@ -31,8 +31,8 @@ record EngineProbe(DockerConnection docker) implements HostResource {
     }
 
     @Override
-    public String description() {
-        return "its container engine";
+    public boolean asksEngine() {
+        return true;
     }
 
     @Override

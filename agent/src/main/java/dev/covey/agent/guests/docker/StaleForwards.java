@@ -111,6 +111,11 @@ final class StaleForwards implements HostResource {
     }
 
     @Override
+    public boolean asksEngine() {
+        return true;
+    }
+
+    @Override
     public String remedy() {
         return "Delete the rule that 'nft list ruleset' shows for that port.";
     }

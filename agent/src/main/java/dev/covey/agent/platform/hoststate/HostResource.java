@@ -29,9 +29,9 @@ public interface HostResource {
     /** Returns a sentence with the command that an administrator runs if {@link #apply} fails. */
     String remedy();
 
-    /** Returns what messages call it, as the end of "A check of". */
-    default String description() {
-        return "its rules, routes and limits";
+    /** Returns whether a check of it asks the container engine, and so hangs with that. */
+    default boolean asksEngine() {
+        return false;
     }
 
     /** Returns whether it filters packets, so that no guest may start without it. */

@@ -126,10 +126,10 @@ public final class ResourceKeeper {
         busySince = OptionalLong.of(since);
         HostResource kept = resource;
         if (kept != null && now - since >= OVERDUE.toNanos() && !isBroken()) {
-            host.failed(
-                    this,
-                    "A check of %s has not ended in %d s. %s"
-                            .formatted(kept.description(), OVERDUE.toSeconds(), kept.remedy()));
+            String what = kept.asksEngine()
+                    ? "Its container engine has not answered"
+                    : "A check of its rules, routes and limits has not ended";
+            host.failed(this, "%s in %d s. Run 'covey doctor' on that node.".formatted(what, OVERDUE.toSeconds()));
         }
     }
 

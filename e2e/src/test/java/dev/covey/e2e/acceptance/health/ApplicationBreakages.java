@@ -31,6 +31,7 @@ final class ApplicationBreakages {
                 service("A service runs out of memory", "hungry", "memory", "memory"),
                 project(),
                 job(),
+                blockedJob(),
                 byMode("An instance crashes in a loop", "falling", "4", "exit code 4"),
                 byMode("A child process runs out of memory", "parent", "child", "memory"),
                 onWorker("A container is paused", "paused", "podman pause %s", "podman unpause %s"),
@@ -98,6 +99,32 @@ final class ApplicationBreakages {
                     run.run();
                 },
                 () -> lab.machines.exit(lab.one, "job run report") == 0);
+    }
+
+    private ClusterBreakage blockedJob() {
+        lab.covey("job create huge --image app --memory 32MiB -- true");
+        deletions.add("job delete huge --yes");
+        return new ClusterBreakage(
+                "No worker has room for a job's run",
+                "huge",
+                "No worker",
+                () -> List.of("job update huge --memory 900GiB", "job run huge --no-wait")
+                        .forEach(lab::covey),
+                () -> {
+                    lab.covey("instance delete "
+                            + lab.api("jobs/huge")
+                                    .at("/elastic/runs")
+                                    .valueStream()
+                                    .filter(run -> run.path("state").asString().equalsIgnoreCase("running"))
+                                    .findFirst()
+                                    .orElseThrow()
+                                    .path("name")
+                                    .asString()
+                            + " --yes");
+                    List.of("job update huge --memory 32MiB", "job run huge").forEach(lab::covey);
+                },
+                () -> lab.api("jobs/huge").at("/elastic/runs/0/exitCode").asInt(-1) <= 0
+                        && !lab.covey("instance list").contains("huge-run"));
     }
 
     /** Creates an instance on a worker, and returns the probe of one of its pages. */

@@ -92,6 +92,7 @@ final class HealthLab {
         }
         InProcessCli.client(one).post("/v1/admins", Map.of("name", "tester", "role", "admin", "password", PASSWORD));
         covey("image import app /root/app.tar");
+        covey("network create private");
         covey("flavor create small --cpu 0.2 --memory 32MiB");
         covey("cluster update --guest-allow-network " + outside.address());
         covey("webhook create pager --severity alarm --url " + pager.start());

@@ -86,7 +86,7 @@ final class HealthTest {
     @Order(6)
     void aSearchOfLogsNamesTheWorkerThatItCouldNotAsk() {
         lab.four.unplug();
-        assertThat(lab.one.run(lab.machines.command("instance logs lonely --since 1h") + " 2>&1; echo exit $?"))
+        assertThat(lab.one.run(lab.machines.command("instance logs guest --since 1h") + " 2>&1; echo exit $?"))
                 .contains("Worker 'four' could not be asked", "exit 1");
     }
 }

@@ -45,6 +45,7 @@ final class NetworkBreakages {
                         () -> stop("site"),
                         this::startSecondSite,
                         inbound("masked", lab.three, 7002, 444)),
+                blockedTunnel(),
                 exit("An exit's proxy is down", "gone", 1081, "refuses connections", () -> stop("gone")),
                 exit(
                         "An exit's proxy changes its password",
@@ -63,7 +64,9 @@ final class NetworkBreakages {
                         "inbound delete gone",
                         "inbound delete locked",
                         "inbound delete blocked",
-                        "service delete front")
+                        "service delete front",
+                        "instance delete near",
+                        "instance delete far")
                 .forEach(command -> lab.machines.tried(lab.one, command + " --yes"));
     }
 
@@ -112,6 +115,27 @@ final class NetworkBreakages {
                 lab.machines.host(name, port - 1050), lab.machines.value(lab.one, "user link " + name));
         var _ = user.start(singBox);
         return new ClusterBreakage(title, name, cause, damage, repair, () -> user.downloads(1));
+    }
+
+    private ClusterBreakage blockedTunnel() {
+
+        Map.of("near", "two", "far", "three")
+                .forEach((name, node) -> lab.covey(
+                        "instance create %1$s --image app --flavor small --node %2$s --network private -- /serve %1$s"
+                                .formatted(name, node)));
+        BooleanSupplier works =
+                () -> lab.machines.exit(lab.one, "instance exec near -- timeout 4 wget -qO- http://far/health") == 0;
+        return new ClusterBreakage(
+                "A firewall blocks a private network",
+                "three",
+                "UDP port 8447",
+                () -> {
+                    lab.three.run(
+                            "nft 'table inet t { chain in { type filter hook input priority 0; udp dport 8447 drop; }; }'");
+                    var _ = works.getAsBoolean();
+                },
+                () -> lab.three.run("nft delete table inet t"),
+                works);
     }
 
     private ClusterBreakage stoppedBalancer() {

@@ -7,6 +7,7 @@ import dev.covey.e2e.acceptance.TestMachines;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +41,11 @@ final class InboundProbesTest {
         machines.covey(one, "inbound create on-two --node two --port 443 --route other --masquerade" + " 10.77.0.20");
         String subscription = "curl -fsk '%s?format=links'".formatted(machines.value(one, "user link first"));
 
-        until("both are withdrawn", () -> machines.covey(one, "status").split("Inbound .* is not offered").length > 2);
+        until(
+                "both are withdrawn",
+                () -> Stream.of("inbound-1", "on-two")
+                        .map("Inbound '%s' is not offered"::formatted)
+                        .allMatch(machines.covey(one, "status")::contains));
         assertThat(machines.covey(one, "status")).contains("Degraded");
         assertThat(machines.covey(one, "inbound list"))
                 .contains("Unreachable from your servers", "Masquerade site unavailable");

@@ -39,6 +39,10 @@ public final class BalancerHealthRule {
         Optional<ObservedBalancer> report = ObservedBalancer.of(resources.view(), balancer.id())
                 .filter(each -> !each.hasHealthyMember()
                         && spec.drain().isEmpty()
+                        && resources
+                                .get(ElasticKinds.ELASTIC_CLUSTER, spec.cluster())
+                                .filter(service -> service.spec().definition().stopped())
+                                .isEmpty()
                         && BalancerDrainer.isReady(resources, spec.node()));
         return report.flatMap(each -> cause(spec, each, resources)).stream()
                 .flatMap(cause -> Stream.<Resource<?, ?>>concat(

@@ -36,6 +36,9 @@ import java.util.stream.Collectors;
  * @param now cluster time
  */
 public record JobRuns(Resource<ClusterSpec, ClusterStatus> cluster, Resources resources, Instant now) {
+    /** How the message of a run ends that a user has cancelled. */
+    static final String CANCELLED = "was cancelled: its container was deleted.";
+
     private static final int KEPT = 20;
     private static final int SHOWN_COMMAND_LENGTH = 100;
 
@@ -158,7 +161,7 @@ public record JobRuns(Resource<ClusterSpec, ClusterStatus> cluster, Resources re
         boolean succeeded = code.equals(Optional.of(0));
         String how;
         if (resources.get(GuestKinds.INSTANCE, run.instance()).isEmpty()) {
-            how = "was cancelled: its container was deleted.";
+            how = CANCELLED;
         } else if (exit.isPresent()) {
             how = succeeded ? "succeeded." : "failed. " + exit.get().message();
         } else if (stopped.isPresent()) {

@@ -58,10 +58,11 @@ record JobScheduler(JobRuns runs, ReconcileContext context, TransactionBuilder b
         }
     }
 
-    /** Returns the status of a job whose last run has failed. */
+    /** Returns the status of a job whose last run has failed. One that was cancelled does not count. */
     Optional<ClusterStatus> failure() {
         return runs.list().stream()
                 .filter(run -> isOwn(run) && run.state() != RunState.RUNNING)
+                .filter(run -> !run.message().endsWith(JobRuns.CANCELLED))
                 .findFirst()
                 .filter(run -> run.state() == RunState.FAILED)
                 .map(run -> new ClusterStatus(ClusterStatus.State.DEGRADED, explained(run), List.of()));

@@ -5,6 +5,7 @@ import dev.covey.master.elastic.balancers.BalancerHealthRule;
 import dev.covey.master.elastic.balancers.FailedChecks;
 import dev.covey.master.elastic.balancers.FloatingAddresses;
 import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.JobRun;
 import dev.covey.master.guests.groups.ObservedStack;
 import dev.covey.master.guests.instances.status.CrashLoops;
 import dev.covey.master.guests.instances.status.InstanceHealthRule;
@@ -39,6 +40,7 @@ public final class ServiceHealthRule {
     private static final ConditionType DOWN = ConditionType.lasting("service_down", Impact.FAULT);
     private static final ConditionType DEGRADED = ConditionType.lasting("service_degraded", Impact.WARNING);
     private static final ConditionType JOB_FAILED = ConditionType.of("job_failed", Impact.FAULT);
+    private static final ConditionType JOB_BLOCKED = ConditionType.lasting("job_blocked", Impact.FAULT);
     private static final ConditionType FLOATING_ADDRESS =
             ConditionType.lasting("floating_address_failed", Impact.FAULT);
 
@@ -100,10 +102,11 @@ public final class ServiceHealthRule {
         Stream<HealthFinding> findings() {
             boolean degraded = state.status().state() == ClusterStatus.State.DEGRADED;
             if (spec.shape() instanceof WorkloadShape.Job) {
-                return degraded
-                        ? Stream.of(about(JOB_FAILED, "has a failed run.")
-                                .because(state.status().why()))
-                        : Stream.empty();
+                return Stream.concat(
+                        Stream.of(about(JOB_FAILED, "has a failed run.")
+                                        .because(state.status().why()))
+                                .filter(_ -> degraded),
+                        blockedRun());
             }
             boolean stoppedByUser = spec.shape() instanceof WorkloadShape.Application
                     && !members.isEmpty()
@@ -121,6 +124,23 @@ public final class ServiceHealthRule {
                             .map(why -> about(DEGRADED, "serves, but not with all its instances.")
                                     .because(why)
                                     .explainedBy(members.stream().flatMap(InstanceHealthRule::explanations))));
+        }
+
+        /** Such a run would wait until its timeout, and the schedule would skip all later ones. */
+        private Stream<HealthFinding> blockedRun() {
+            return JobRun.list(context.resources().view(), cluster.id()).stream()
+                    .filter(run -> run.state() == JobRun.RunState.RUNNING)
+                    .flatMap(run -> context.resources().get(GuestKinds.INSTANCE, run.instance()).stream())
+                    .flatMap(instance -> instance
+                            .status()
+                            .filter(status -> status.node().isEmpty())
+                            .stream()
+                            .map(status -> about(JOB_BLOCKED, "cannot start its run '%s'.".formatted(instance.name()))
+                                    .because(status.why())
+                                    .explainedBy(context.resources().list(CoreKinds.NODE).stream()
+                                            .map(Resource::id)
+                                            .flatMap(NodeHealthRule::explanations))))
+                    .limit(1);
         }
 
         private boolean works(Resource<InstanceSpec, InstanceStatus> member) {
@@ -148,7 +168,11 @@ public final class ServiceHealthRule {
                     .explainedBy(members.stream().flatMap(InstanceHealthRule::explanations))
                     .explainedBy(Stream.of(BalancerHealthRule.FAILED.row(cluster.key())))
                     .explainedBy(servicesOfProject().map(id -> DOWN.row(new Key(CoreKinds.CLUSTER, id))));
-            return spec.shape() instanceof WorkloadShape.Service ? finding.see("covey service logs") : finding;
+            boolean hasLogs = spec.shape() instanceof WorkloadShape.Service
+                    && members.stream()
+                            .flatMap(member -> member.status().stream())
+                            .anyMatch(InstanceHealthRule::hasLog);
+            return hasLogs ? finding.see("covey service logs") : finding;
         }
 
         /** They usually need each other. */
@@ -176,6 +200,9 @@ public final class ServiceHealthRule {
             }
             if (crashes.containsKey(member.id()) && status.get().state() != InstanceStatus.State.UNREACHABLE) {
                 return Optional.of(crashes.get(member.id()));
+            }
+            if (status.get().staysStopped(member.spec(), member.meta().generation())) {
+                return status.get().lastExit().map(exit -> exit.message() + " Its restart policy leaves it stopped.");
             }
             boolean failed = InstanceHealthRule.hasFailed(status.get(), context)
                     || seen(member)

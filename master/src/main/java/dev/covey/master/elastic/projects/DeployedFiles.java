@@ -65,7 +65,7 @@ record DeployedFiles(StoreReader reader, StoreSealer seals) {
         FieldChecks.require(
                 translation.builds().values().stream().allMatch(ComposeBuild::pullsFirst),
                 "compose",
-                "needs a build, which only 'covey project deploy' can run.");
+                "needs a build, which only the command line can run.");
         List<String> forgotten =
                 translation.unset().stream().filter(kept::containsKey).toList();
         FieldChecks.require(

@@ -216,7 +216,7 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer, Cloc
                                 .filter(id -> mayPull(context.resources().require(CoreKinds.NODE, id), asked))
                                 .findFirst()
                                 .orElseThrow(() -> failed(obstacle
-                                        + "A worker gets a login or resolves a tag only after 'covey node update NAME --label %s'."
+                                        + "A worker gets a login or resolves a tag only if it has the label %s."
                                                 .formatted(TRUSTED))));
         var request = NodeRequest.newBuilder().setPull(request(context.resources(), asked));
         try (JobRequest worker = receiver.broker().start(context, step("image", asked), node, request)) {

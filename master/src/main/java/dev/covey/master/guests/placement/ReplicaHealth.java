@@ -90,7 +90,7 @@ record ReplicaHealth(Resources resources, PlacedVolume volume, String error, boo
         return volume.replicaNode()
                 .flatMap(this::problemOf)
                 .map(cause ->
-                        "Its replica's worker %s. For a new replica, run 'covey volume update --replicate-to NODE %s'."
+                        "Its replica's worker %s. Replicate it to another ('covey volume update --replicate-to NODE %s')."
                                 .formatted(cause, ShellWords.lastArgument(volume.name())));
     }
 

@@ -97,11 +97,11 @@ public record VolumeFullness(Resources resources, PlacedVolume volume) {
         String name = ShellWords.lastArgument(volume.name());
         if (!volume.spec().grows()) {
             boolean canGrow = FeatureLevel.isKnownToReach(resources.view(), 3) && !volume.isDiskOfMachine(resources);
-            return "To make it larger, run 'covey volume update --size SIZE %s'.%s"
+            return "Give it a larger size ('covey volume update --size SIZE %s').%s"
                     .formatted(name, canGrow ? " With the size 'auto', it grows by itself." : "");
         }
         if (replicaMax().filter(max -> max < ownMax()).isPresent()) {
-            return "Its replica's pool lacks room. Free space on worker '%s', or run 'covey volume update --replicate-to NODE %s'."
+            return "Its replica's pool lacks room. Free space on worker '%s', or replicate it to another ('covey volume update --replicate-to NODE %s')."
                     .formatted(nodeName(volume.replicaNode().orElseThrow()), name);
         }
         return "Its pool lacks room. Free space on worker '%s', or enlarge its disk."

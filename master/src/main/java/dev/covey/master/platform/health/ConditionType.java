@@ -15,7 +15,7 @@ import java.util.List;
  */
 public record ConditionType(String code, Impact impact, Duration delay, String endCode) {
     /** Longer than a restart or a failover that works, and short enough for an alarm within a minute. */
-    private static final Duration TRANSIENT = Duration.ofSeconds(20);
+    private static final Duration TRANSIENT = Duration.ofSeconds(15);
 
     /** Declares a type that counts as soon as it is found. */
     public static ConditionType of(String code, Impact impact) {

@@ -42,7 +42,7 @@ public final class InboundHealthRule {
     private static Stream<HealthFinding> inspect(Resource<InboundSpec, InboundStatus> inbound) {
         return inbound.status().filter(status -> !status.why().isEmpty()).stream()
                 .flatMap(status -> finding(inbound, status).stream().map(found -> found.because(status.why())))
-                .map(found -> found.explainedBy(ofNodes(inbound)));
+                .map(found -> found.explainedBy(explanations(inbound)));
     }
 
     private static Optional<HealthFinding> finding(Resource<InboundSpec, InboundStatus> inbound, InboundStatus status) {
@@ -63,6 +63,11 @@ public final class InboundHealthRule {
             // The condition of its node says it.
             case UNAVAILABLE, DISABLED -> Optional.empty();
         };
+    }
+
+    /** The probes of an inbound that has failed go on failing for a while after its repair. */
+    private static Stream<String> explanations(Resource<InboundSpec, InboundStatus> inbound) {
+        return Stream.concat(ofNodes(inbound), Stream.of(FAILED.row(inbound.key()), UNREACHABLE.row(inbound.key())));
     }
 
     private static Stream<String> ofNodes(Resource<InboundSpec, InboundStatus> inbound) {
@@ -93,10 +98,7 @@ public final class InboundHealthRule {
                         .because("None of its inbounds serves.")
                         .withRemedy("See 'covey inbound list'.")
                         .withExpectation(expectation)
-                        .explainedBy(enabled.stream()
-                                .flatMap(inbound -> Stream.concat(
-                                        ofNodes(inbound),
-                                        Stream.of(FAILED.row(inbound.key()), UNREACHABLE.row(inbound.key()))))))
+                        .explainedBy(enabled.stream().flatMap(InboundHealthRule::explanations)))
                 .stream();
     }
 

@@ -60,7 +60,7 @@ final class VolumeReplicaTest extends PlacementFixture {
         }
         assertVolume(
                 VolumeStatus.State.DEGRADED,
-                cause + ". For a new replica, run 'covey volume update --replicate-to NODE root'.");
+                cause + ". Replicate it to another ('covey volume update --replicate-to NODE root').");
         assertThat(findings()).hasSize(1);
         assertThat(new MigrationChecks(resources(), resources().require(GuestKinds.WORKER_INSTANCE, "vm")).target("b"))
                 .as("a degraded volume can still move")

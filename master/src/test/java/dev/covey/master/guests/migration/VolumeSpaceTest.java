@@ -96,7 +96,7 @@ final class VolumeSpaceTest extends PlacementFixture {
 
         List.of(990, 960, 1000).forEach(this::fixedHolds);
         assertThat(status().state()).isEqualTo(VolumeStatus.State.DEGRADED);
-        assertThat(status().why()).startsWith("It is full. To make it larger");
+        assertThat(status().why()).startsWith("It is full. Give it a larger size");
         assertThat(resources()
                         .require(GuestKinds.INSTANCE, "vm")
                         .status()

@@ -79,9 +79,18 @@ public final class InstanceHealthRule {
         };
     }
 
+    /** Returns whether an instance is on a worker that can be asked for its log. */
+    public static boolean hasLog(InstanceStatus status) {
+        return !status.node().isEmpty() && status.state() != InstanceStatus.State.UNREACHABLE;
+    }
+
     private Stream<HealthFinding> inspect(
             Resource<WorkerInstanceSpec, InstanceStatus> instance, HealthContext context) {
-        if (instance.status().isEmpty()) {
+        boolean orphaned = instance.spec()
+                .owner()
+                .filter(owner -> !context.resources().exists(CoreKinds.CLUSTER, owner.cluster()))
+                .isPresent();
+        if (instance.status().isEmpty() || orphaned) {
             return Stream.empty();
         }
         InstanceStatus status = instance.status().get();
@@ -116,7 +125,7 @@ public final class InstanceHealthRule {
                 .map(expectation -> DOWN.on(instance, "Instance '%s' is not running.".formatted(instance.name()))
                         .because(loop.filter(_ -> status.state() != InstanceStatus.State.UNREACHABLE)
                                 .orElse(status.why()))
-                        .see(status.node().isEmpty() ? "covey instance explain" : "covey instance logs")
+                        .see(hasLog(status) ? "covey instance logs" : "covey instance explain")
                         .withExpectation(expectation)
                         .explainedBy(explanations(instance)));
     }
