@@ -1,10 +1,21 @@
 package dev.covey.cli.command;
 
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.output.CellFormatter;
+import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -24,7 +35,7 @@ public final class LogOptions {
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "Only lines from this time on, such as 2h, 2031-01-31 or 2031-01-31T12:00:00Z.")
+            description = "Only lines from this time on, such as 2h, 12:00, 2031-01-31 or 2031-01-31T12:00Z.")
     @Nullable
     String since;
 
@@ -63,9 +74,30 @@ public final class LogOptions {
         return all;
     }
 
-    private static Instant past(String text, InstantSource clock) {
-        return text.matches("[0-9]+[a-z]")
-                ? clock.instant().minus(ApiRequests.parseDuration(text))
-                : ApiRequests.parseInstant(text, clock);
+    /** A time without an offset is this machine's, as in the console. */
+    static Instant past(String text, InstantSource clock) {
+        if (text.matches("([0-9]+[a-z])+")) {
+            return clock.instant()
+                    .minus(Stream.of(text.split("(?<=[a-z])"))
+                            .map(ApiRequests::parseDuration)
+                            .reduce(Duration.ZERO, Duration::plus));
+        }
+        try {
+            String full = text.strip().replace(' ', 'T').replaceFirst("^[0-9-]{10}$", "$0T00:00");
+            ZoneId zone = ZoneId.systemDefault();
+            return full.matches("[0-9:]+")
+                    ? LocalDate.ofInstant(clock.instant(), zone)
+                            .atTime(LocalTime.parse(full))
+                            .atZone(zone)
+                            .toInstant()
+                    : full.matches(".*T.*[Z+-].*")
+                            ? OffsetDateTime.parse(full).toInstant()
+                            : LocalDateTime.parse(full).atZone(zone).toInstant();
+        } catch (DateTimeException _) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "'%s' is no time such as 1h30m, 12:00, 2031-01-31, '2031-01-31 12:00:30' or 2031-01-31T12:00Z."
+                            .formatted(CellFormatter.quoted(text)));
+        }
     }
 }

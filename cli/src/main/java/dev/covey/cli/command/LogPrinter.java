@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.locks.LockSupport;
@@ -34,6 +35,8 @@ public final class LogPrinter {
     /** A worker whose clock or whose answer is behind by less than this loses no line at a new request. */
     private static final Duration OVERLAP = Duration.ofSeconds(30);
 
+    private static final Duration LONGEST_GAP = Duration.ofHours(1);
+
     private static final DateTimeFormatter TIME =
             new DateTimeFormatterBuilder().appendInstant(3).toFormatter();
 
@@ -45,6 +48,11 @@ public final class LogPrinter {
 
     /** Whether the lines that come now may have been printed already. */
     private boolean overlaps;
+
+    /** From when a worker's lines may be missing. They are fetched once it answers again. */
+    private Optional<Instant> missingSince = Optional.empty();
+
+    private Instant start = Instant.EPOCH;
 
     /** Creates a printer. If it is {@code named}, each line starts with its instance. */
     public LogPrinter(GlobalOptions options, LogOptions asked, boolean named) {
@@ -61,7 +69,7 @@ public final class LogPrinter {
         if (!asked.follow) {
             return read(open(path, parameters));
         }
-        Instant start = clock.instant();
+        start = clock.instant();
         for (InputStream first = open(path, parameters); ; first = null) {
             try {
                 var _ = read(first == null ? open(path, parameters) : first);
@@ -79,10 +87,16 @@ public final class LogPrinter {
             parameters.remove("lines");
             parameters.put(
                     "since",
-                    printedUntil.values().stream()
-                            .map(time -> time.minus(OVERLAP))
-                            .reduce(start, BinaryOperator.maxBy(Comparator.naturalOrder())));
+                    missingSince
+                            .filter(time -> time.isAfter(resumeAt().minus(LONGEST_GAP)))
+                            .orElse(resumeAt()));
         }
+    }
+
+    private Instant resumeAt() {
+        return printedUntil.values().stream()
+                .map(time -> time.minus(OVERLAP))
+                .reduce(start, BinaryOperator.maxBy(Comparator.naturalOrder()));
     }
 
     private InputStream open(String path, Map<String, Object> parameters) {
@@ -95,13 +109,21 @@ public final class LogPrinter {
     }
 
     private int read(InputStream stream) {
+        boolean complete = true;
         try (EventStreamReader events = new EventStreamReader(stream)) {
             for (var event = events.next(); event.isPresent(); event = events.next()) {
                 JsonNode item = event.get().item();
                 switch (event.get().name()) {
                     case "lines" -> show(item);
-                    case "notice" -> note(CellFormatter.text(item.path("why")));
-                    case "synced" -> overlaps = false;
+                    case "notice" -> {
+                        complete = false;
+                        missingSince = missingSince.or(() -> Optional.of(resumeAt()));
+                        note(CellFormatter.text(item.path("why")));
+                    }
+                    case "synced" -> {
+                        overlaps = false;
+                        missingSince = complete ? Optional.empty() : missingSince;
+                    }
                     case "end" -> {
                         return item.path("code").asInt(0);
                     }

@@ -1,5 +1,6 @@
 package dev.covey.cli.output;
 
+import dev.covey.model.ControlSequences;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -12,9 +13,9 @@ public final class LogLines extends OutputStream {
     /** A longer line is passed on in pieces. */
     private static final int MAX_LINE_BYTES = 64 << 10;
 
-    /** The sequences of ECMA-48, any other control character but a tab, and what changes the direction of text. */
-    private static final Pattern CONTROLS = Pattern.compile(
-            "\\e\\[[0-?]*+[ -/]*+[@-~]|\\e][^\\a\\e]*+(?:\\a|\\e\\\\)|\\e[ -/]*+[0-~]|[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069&&[^\\t]]");
+    /** Also Unicode's control characters, and what changes the direction of text. */
+    private static final Pattern CONTROLS =
+            Pattern.compile(ControlSequences.ASCII + "|[\\u0080-\\u009f\\u202a-\\u202e\\u2066-\\u2069]");
 
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private final Consumer<String> lines;

@@ -39,6 +39,10 @@ public final class LogCollector implements StepLoop.Step {
     /** One container. Its monitor is held while its file is read. */
     private final class Watched {
         final String container;
+
+        /** The caller of a run may want its output in a file. */
+        final boolean run;
+
         final EngineLogFile file;
         volatile LogSource source;
         boolean failing;
@@ -47,13 +51,19 @@ public final class LogCollector implements StepLoop.Step {
         Watched(String instance, JsonNode inspected, InstanceItem created) throws IOException {
             container = inspected.required("Id").asString();
             source = LogSource.of(created.toBuilder().setId(instance).build());
+            run = created.getRestartPolicy().equals("once");
             boolean podman = docker.isPodman();
             file = new EngineLogFile(
                     Path.of(inspected.path("LogPath").asString("")),
                     podman ? EngineLogFile.Format.PODMAN : EngineLogFile.Format.DOCKER,
                     Instant.parse(inspected.required("Created").asString()),
                     archive.lastNanos(instance),
-                    lines -> archive.append(source, created.getVersion(), lines));
+                    lines -> {
+                        archive.append(source, created.getVersion(), lines);
+                        if (run) {
+                            archive.appendExactly(LogSource.exactCopyOf(instance), 0, lines);
+                        }
+                    });
         }
 
         synchronized long copy() {
@@ -144,6 +154,15 @@ public final class LogCollector implements StepLoop.Step {
                 LOG.debug("the next line of {} records its name", instance.getName(), e);
             }
         }
+    }
+
+    /** Returns the id of the log that has an instance's output most exactly. */
+    String mostExactLog(String instance) {
+        String copy = LogSource.exactCopyOf(instance).instance();
+        boolean isRun = Optional.ofNullable(watched.get(instance))
+                .filter(each -> each.run)
+                .isPresent();
+        return isRun || archive.lastNanos(copy) > 0 ? copy : instance;
     }
 
     /** Copies all that a container has written so far. */

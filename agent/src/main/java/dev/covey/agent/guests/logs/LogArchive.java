@@ -97,8 +97,13 @@ public final class LogArchive implements StepLoop.Step {
         }
     }
 
-    /** Adds lines to an instance's log. {@code version} is that of its stateful cluster, or 0. */
-    public synchronized void append(LogSource source, int version, List<OutputLine> lines) throws IOException {
+    /** Adds lines to an instance's log, as plain text. {@code version} is that of its stateful cluster, or 0. */
+    public void append(LogSource source, int version, List<OutputLine> lines) throws IOException {
+        appendExactly(source, version, lines.stream().map(OutputLine::plain).toList());
+    }
+
+    /** Adds lines byte for byte. */
+    public synchronized void appendExactly(LogSource source, int version, List<OutputLine> lines) throws IOException {
         if (!source.instance().matches("[a-z0-9-]{1,64}")) {
             throw new IOException("the instance id is malformed");
         }

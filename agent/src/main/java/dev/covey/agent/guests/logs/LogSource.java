@@ -13,4 +13,9 @@ public record LogSource(String instance, String name, String owner) {
     public static LogSource of(InstanceItem instance) {
         return new LogSource(instance.getId(), instance.getName(), instance.getOwner());
     }
+
+    /** Returns the source of the exact copy of a run's output, which no search finds. */
+    public static LogSource exactCopyOf(String instance) {
+        return new LogSource(instance + "-exact", instance + "-exact", "");
+    }
 }

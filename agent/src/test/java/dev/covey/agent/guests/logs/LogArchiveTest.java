@@ -140,4 +140,11 @@ final class LogArchiveTest {
 
         assertThat(read(SearchLogs.newBuilder().setInstance("old"))).containsExactly("old first", "old last");
     }
+
+    @Test
+    void aPatternMatchesTheTextThatUsersSee() throws IOException {
+        write(FIRST, 1, "\033[31mER\033[1mROR\033[0m größe\r");
+
+        assertThat(read(of("web").setPattern("^ERROR größe$"))).containsExactly("web-1 ERROR größe");
+    }
 }

@@ -10,13 +10,18 @@ import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.trash.TrashRows;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.Key;
+import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.runtime.resource.Resources;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -49,7 +54,22 @@ public record ServiceLogEndpoints(LogSearch search) {
                 LogFilter.doc("clusters", "a %s's present and earlier instances".formatted(kind.noun())),
                 (call, resources) -> scope(
                         resources,
-                        List.of(ApplicationEndpoints.find(kind, call, resources).id())));
+                        List.of(inTrash(kind, call, resources)
+                                .orElseGet(() -> ApplicationEndpoints.find(kind, call, resources)
+                                        .id()))));
+    }
+
+    /** Returns the id of the last deleted service or job with a call's name, unless the name is in use again. */
+    private static Optional<String> inTrash(ApplicationKind kind, ApiCall call, Resources resources) {
+        String name = call.variable(kind.noun());
+        return resources.named(CoreKinds.CLUSTER, name).isPresent()
+                ? Optional.empty()
+                : TrashRows.entriesWith(resources, CoreKinds.CLUSTER)
+                        .filter(entry ->
+                                entry.name().equals(name) && entry.spec().sort().equals(kind.noun()))
+                        .max(Comparator.comparing(entry -> entry.meta().createdAt()))
+                        .flatMap(entry -> KindCatalog.parseKey(entry.spec().subject()))
+                        .map(Key::id);
     }
 
     private static LogScope ofCluster(ApiCall call, Resources resources) {
