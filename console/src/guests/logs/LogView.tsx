@@ -34,7 +34,8 @@ export function LogView({ url, named }: { url: string; named?: boolean }) {
   ].toSorted();
   const shown = all.filter(({ instance }) => !only || instance === only);
   const width = named ? Math.max(0, ...names.map((name) => name.length)) : undefined;
-  const errorAt = (field: string) => (problem?.field === field ? problem.detail : undefined);
+  const errorAt = (field: string) =>
+    problem?.field === field ? problem.detail.replace(field, "This") : undefined;
   return (
     <>
       <div className={styles["filters"]}>

@@ -1,6 +1,6 @@
 import { Dialog as Base } from "@base-ui/react/dialog";
 import { X } from "lucide-react";
-import { type ReactNode, type RefObject, useRef } from "react";
+import { type ReactNode, type RefObject, useRef, useState } from "react";
 import { cx } from "~/platform/util/cx";
 import styles from "./Dialog.module.css";
 import { IconButton } from "./IconButton";
@@ -17,17 +17,33 @@ export interface DialogProps {
   focus?: RefObject<HTMLElement | null>;
 }
 
-/** A modal dialog, open while it is mounted. A click beside it does not close it. */
+/**
+ * A modal dialog, open while it is mounted. A click beside it does not close it,
+ * and the first Escape does not while it has typed input.
+ */
 export function Dialog(props: DialogProps) {
   const place = props.place ?? "middle";
   const popup = useRef<HTMLDivElement>(null);
+  const [input, setInput] = useState<"none" | "typed" | "warned">("none");
   return (
-    <Base.Root open disablePointerDismissal onOpenChange={(open) => !open && props.onClose()}>
+    <Base.Root
+      open
+      disablePointerDismissal
+      onOpenChange={(open, { reason }) => {
+        if (reason === "escape-key" && input === "typed") {
+          setInput("warned");
+        } else if (!open) {
+          props.onClose();
+        }
+      }}
+    >
       <Base.Portal>
         <Base.Backdrop className={styles["backdrop"]} />
         <Base.Popup
           className={cx(styles["popup"], styles[place], props.wide && styles["wide"])}
           ref={popup}
+          onInput={({ target }) => (target as Element).closest("form") && setInput("typed")}
+          onSubmit={() => setInput("none")}
           initialFocus={props.focus ?? (() => firstField(popup.current))}
         >
           <header className={styles["head"]}>
@@ -38,7 +54,12 @@ export function Dialog(props: DialogProps) {
                   {props.description}
                 </Base.Description>
               ) : null}
-            </div>
+              {input === "warned" ? (
+                <p role="alert" className={styles["description"]}>
+                  Press Escape again to discard your input.
+                </p>
+              ) : null}
+            </div>{" "}
             <Base.Close render={<IconButton name="Close" icon={<X size={16} />} />} />
           </header>
           {props.children}

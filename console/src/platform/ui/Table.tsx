@@ -1,3 +1,4 @@
+import { withoutOptions } from "~/platform/api/messages";
 // A click on a row is a shortcut. The keyboard uses the row's link.
 /* oxlint-disable jsx-a11y/click-events-have-key-events */
 /* oxlint-disable jsx-a11y/no-noninteractive-element-interactions */
@@ -57,7 +58,11 @@ export function Noted(props: { note: ReactNode; children: ReactNode }) {
   return (
     <div>
       {props.children}
-      {props.note ? <div className={styles["muted"]}>{props.note}</div> : null}
+      {props.note ? (
+        <div className={styles["muted"]}>
+          {typeof props.note === "string" ? withoutOptions(props.note) : props.note}
+        </div>
+      ) : null}
     </div>
   );
 }
