@@ -74,6 +74,6 @@ final class GuestOperationsTest {
         JsonNode status = lab.awaitEnd(operation);
         System.out.println(status.path("log"));
         assertThat(status.path("state").asString()).as(status.toString()).isEqualTo("Succeeded");
-        assertThat(status.path("log").toString()).contains("taken over in epoch");
+        assertThat(status.path("log").toString()).contains("taken over by");
     }
 }

@@ -110,9 +110,9 @@ public final class OperationsController implements Controller {
         OperationSpec spec = operation.spec();
         Optional<OperationJob> job = jobs.of(spec.type());
         List<String> log = operation.status().map(OperationStatus::log).orElse(List.of());
-        OperationProgress progress = OperationProgress.begun(
-                        spec.attempt(), job.map(OperationJob::stages).orElse(List.of()), log, context.time())
-                .line("attempt %d, epoch %s".formatted(spec.attempt(), context.epoch()));
+        OperationProgress begun = OperationProgress.begun(
+                spec.attempt(), job.map(OperationJob::stages).orElse(List.of()), log, context.time());
+        OperationProgress progress = spec.attempt() > 1 ? begun.line("It is tried again.") : begun;
         if (spec.cancelled()) {
             return write(operation, progress.ended(State.CANCELLED, "cancelled"), context);
         }
@@ -197,7 +197,7 @@ public final class OperationsController implements Controller {
             return write(operation, progress.ended(State.CANCELLED, "cancelled"), context);
         }
         return isResumable(operation)
-                ? write(operation, progress.line("taken over in epoch " + context.epoch()), context)
+                ? write(operation, progress.line("It is taken over by the new active master."), context)
                 : write(
                         operation,
                         progress.ended(

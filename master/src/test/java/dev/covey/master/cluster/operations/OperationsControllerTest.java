@@ -78,7 +78,7 @@ class OperationsControllerTest {
         last().scope().reportProgress("install", "copying");
         bench.settle();
         assertThat(stages()).containsExactly(State.SUCCEEDED, State.RUNNING, State.PENDING);
-        assertThat(status().log()).containsExactly("attempt 1, epoch 1.1", "copying");
+        assertThat(status().log()).containsExactly("copying");
 
         last().end().complete("node-7");
         bench.settle();
@@ -138,7 +138,7 @@ class OperationsControllerTest {
         bench.newTerm();
         assertThat(bench.started).hasSize(2);
         assertThat(status().state()).isEqualTo(State.RUNNING);
-        assertThat(status().log()).contains("taken over in epoch 1.2");
+        assertThat(status().log()).contains("It is taken over by the new active master.");
 
         bench.seed.create("p", OperationSpec.of("single", "x", "a", Map.of()));
         bench.settle();
