@@ -33,6 +33,12 @@ export const dialogs = {
   "deploy-project": dialog(() => import("./projects/DeployProject")),
   "restore-project": dialog(() => import("./projects/RestoreProject")),
   "backup-project": about("projects", () => import("./projects/BackUpProject")),
+  "stop-project": about("projects", async () => ({
+    default: (await import("./projects/ControlProject")).StopProject,
+  })),
+  "restart-project": about("projects", async () => ({
+    default: (await import("./projects/ControlProject")).RestartProject,
+  })),
   "delete-project": about("projects", () => import("./projects/DeleteProject")),
   "new-elastic": dialog(() => import("./clusters/NewElastic")),
   "new-service": dialog(() => import("./clusters/NewService")),

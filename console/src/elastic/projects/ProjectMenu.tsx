@@ -1,4 +1,4 @@
-import { Archive, Play, Rocket, Trash2 } from "lucide-react";
+import { Archive, Play, Rocket, RotateCw, Square, Trash2 } from "lucide-react";
 import { useEffect } from "react";
 import { sender } from "~/platform/api/client";
 import { apiPath } from "~/platform/api/paths";
@@ -26,6 +26,24 @@ export function ProjectMenu({ project }: { project: Project }) {
         >
           Start
         </MenuItem>
+      ) : null}
+      {project.services.some(({ state }) => state !== "Stopped") ? (
+        <>
+          <MenuItem
+            icon={<RotateCw size={14} />}
+            reason={reason}
+            onSelect={() => show("restart-project", id)}
+          >
+            Restart…
+          </MenuItem>
+          <MenuItem
+            icon={<Square size={14} />}
+            reason={reason}
+            onSelect={() => show("stop-project", id)}
+          >
+            Stop…
+          </MenuItem>
+        </>
       ) : null}
       <MenuItem
         icon={<Rocket size={14} />}

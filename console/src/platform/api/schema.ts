@@ -525,6 +525,10 @@ export interface ConnectNodeRequest {
   };
 }
 
+export interface ConnectRequest {
+  port?: number | null;
+}
+
 export interface ConnectionSearch {
   items: {
     user: string;
@@ -535,6 +539,10 @@ export interface ConnectionSearch {
     lastAt: string;
   }[];
   gaps: string[];
+}
+
+export interface ControlProjectRequest {
+  services?: string[] | null;
 }
 
 export interface CopyInstanceRequest {
@@ -2336,6 +2344,7 @@ export interface Metrics {
     requestsPerSecond: number;
     errorsPerSecond: number;
   }[];
+  silentPeers?: string[];
 }
 
 export interface MetricsList {
@@ -2683,6 +2692,7 @@ export interface Project {
     size: number;
     addresses: string[];
     protection: string;
+    instances: string[];
   }[];
   volumes: {
     key: string;
@@ -3320,6 +3330,7 @@ export interface StartRotationRequest {
 
 export interface StartRunRequest {
   command?: string[] | null;
+  input?: boolean | null;
 }
 
 export interface Status {
@@ -5618,6 +5629,13 @@ export interface Paths {
       answer: ReadableStream;
     };
   };
+  "instances/{instance}/connections": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: ConnectRequest;
+      answer: ReadableStream;
+    };
+  };
   "instances/{instance}:restart": {
     POST: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
@@ -6182,6 +6200,12 @@ export interface Paths {
       answer: Operation;
     };
   };
+  "projects/{project}:stop": {
+    POST: { body: ControlProjectRequest; answer: Operation };
+  };
+  "projects/{project}:restart": {
+    POST: { body: ControlProjectRequest; answer: Operation };
+  };
   "projects/{project}:start": {
     POST: { answer: Operation };
   };
@@ -6317,6 +6341,7 @@ export interface Requests {
   RunCommandRequest: RunCommandRequest;
   TerminalInputRequest: TerminalInputRequest;
   OpenConsoleRequest: OpenConsoleRequest;
+  ConnectRequest: ConnectRequest;
   CreateSnapshotRequest: CreateSnapshotRequest;
   CreateVolumeRequest: CreateVolumeRequest;
   UpdateVolumeRequest: UpdateVolumeRequest;
@@ -6348,6 +6373,7 @@ export interface Requests {
   CreateCloudRequest: CreateCloudRequest;
   DeployProjectRequest: DeployProjectRequest;
   RollBackProjectRequest: RollBackProjectRequest;
+  ControlProjectRequest: ControlProjectRequest;
   ProjectUploadRequest: ProjectUploadRequest;
   BackUpProjectRequest: BackUpProjectRequest;
   RestoreProjectRequest: RestoreProjectRequest;
@@ -6536,7 +6562,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "string",
       default: "always",
       enum: ["always","onFailure","never"],
-      description: "Whether an instance that exits with 0 starts again (always), or has completed (onFailure).",
+      description: "Whether an instance starts again after each exit (always), only after a failure (onFailure), or not (never).",
     },
     "files": {
       type: "array",
@@ -7048,7 +7074,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "restartPolicy": {
       type: "string",
       enum: ["always","onFailure","never"],
-      description: "Whether an instance that exits with 0 starts again (always), or has completed (onFailure).",
+      description: "Whether an instance starts again after each exit (always), only after a failure (onFailure), or not (never).",
     },
     "files": {
       type: "array",
@@ -9758,6 +9784,14 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       description: "The serial port, which a later viewer takes over, or the display as RFB.",
     },
   },
+  ConnectRequest: {
+    "port": {
+      type: "integer",
+      minimum: 1,
+      maximum: 65535,
+      description: "Its TCP port. Without one, the connection leads to the input of a run that takes input.",
+    },
+  },
   CreateSnapshotRequest: {
     "name": {"type":"string","required":true,"description":"The name of the new image."},
   },
@@ -10192,7 +10226,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "restartPolicy": {
       type: "string",
       enum: ["always","onFailure","never"],
-      description: "Whether an instance that exits with 0 starts again (always), or has completed (onFailure).",
+      description: "Whether an instance starts again after each exit (always), only after a failure (onFailure), or not (never).",
     },
     "files": {
       type: "array",
@@ -10468,6 +10502,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "array",
       description: "The program and its arguments. Default: a job's own command.",
     },
+    "input": {
+      type: "boolean",
+      description: "Whether its standard input stays open until a connection to it has ended.",
+    },
   },
   CreateServiceRequest: {
     "name": {
@@ -10636,7 +10674,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "string",
       default: "always",
       enum: ["always","onFailure","never"],
-      description: "Whether an instance that exits with 0 starts again (always), or has completed (onFailure).",
+      description: "Whether an instance starts again after each exit (always), only after a failure (onFailure), or not (never).",
     },
     "files": {
       type: "array",
@@ -11081,7 +11119,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "restartPolicy": {
       type: "string",
       enum: ["always","onFailure","never"],
-      description: "Whether an instance that exits with 0 starts again (always), or has completed (onFailure).",
+      description: "Whether an instance starts again after each exit (always), only after a failure (onFailure), or not (never).",
     },
     "files": {
       type: "array",
@@ -11811,6 +11849,9 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "integer",
       description: "A kept version. Default: the one before the current version.",
     },
+  },
+  ControlProjectRequest: {
+    "services": {"type":"array","description":"The names of some of its services. Default: all."},
   },
   ProjectUploadRequest: {
     "digest": {

@@ -14,6 +14,8 @@ const PROJECT_VERBS: Readonly<Record<string, string>> = {
   "project-backup": "Back up",
   "project-restore": "Restore",
   "project-in-place-restore": "Restore",
+  "project-stop": "Stop",
+  "project-restart": "Restart",
   "project-delete": "Delete",
 };
 

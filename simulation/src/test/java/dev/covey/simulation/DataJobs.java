@@ -5,6 +5,7 @@ import dev.covey.master.cluster.upgrade.RebootJob;
 import dev.covey.master.elastic.ElasticProduct;
 import dev.covey.master.elastic.clusters.RolloutJob;
 import dev.covey.master.elastic.projects.ProjectBackupJob;
+import dev.covey.master.elastic.projects.ProjectControlJob;
 import dev.covey.master.elastic.projects.ProjectDeleteJob;
 import dev.covey.master.elastic.projects.ProjectDeployJob;
 import dev.covey.master.elastic.projects.ProjectInPlaceJob;
@@ -68,6 +69,8 @@ final class DataJobs implements AutoCloseable {
         List<OperationJob> all = new ArrayList<>(List.of(
                 deploys,
                 new ProjectDeleteJob(steps, thread::pause),
+                new ProjectControlJob(ProjectControlJob.Action.STOP, steps, seals, clock, thread::pause),
+                new ProjectControlJob(ProjectControlJob.Action.RESTART, steps, seals, clock, thread::pause),
                 new RebootJob(
                         new NodeRebootClient(broker),
                         steps,

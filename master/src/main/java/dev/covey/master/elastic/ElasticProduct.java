@@ -49,6 +49,7 @@ import dev.covey.master.elastic.openstack.StackEffectHandler;
 import dev.covey.master.elastic.openstack.StackReconciler;
 import dev.covey.master.elastic.projects.ProjectBackup;
 import dev.covey.master.elastic.projects.ProjectBackupJob;
+import dev.covey.master.elastic.projects.ProjectControlJob;
 import dev.covey.master.elastic.projects.ProjectDeleteJob;
 import dev.covey.master.elastic.projects.ProjectDeployJob;
 import dev.covey.master.elastic.projects.ProjectEndpoints;
@@ -178,6 +179,10 @@ public record ElasticProduct() implements Product {
         return List.of(
                 projects,
                 new ProjectDeleteJob(jobs.steps(), TaskRunner::pause),
+                new ProjectControlJob(
+                        ProjectControlJob.Action.STOP, jobs.steps(), jobs.seals(), jobs.clock(), TaskRunner::pause),
+                new ProjectControlJob(
+                        ProjectControlJob.Action.RESTART, jobs.steps(), jobs.seals(), jobs.clock(), TaskRunner::pause),
                 new ProjectBackupJob(BackupServices.of(jobs)),
                 new ProjectRestoreJob(BackupServices.of(jobs), projects),
                 new ProjectInPlaceJob(BackupServices.of(jobs), projects),

@@ -1,5 +1,6 @@
 package dev.covey.model.guests;
 
+import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
 import dev.covey.model.ValueFormat;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  * @param stopSignal The signal that asks a container to stop, such as SIGINT; empty for the image's.
  * @param openStdin Whether a container's standard input stays open, which keeps a shell from exiting.
  */
+@Copyable
 public record ContainerProcess(
         @Setting(byDefault = "[]", label = "WORD", itemsHaveCommas = true)
         List<String> entrypoint,
@@ -47,7 +49,8 @@ public record ContainerProcess(
 
         @Setting(byDefault = "\"\"", label = "SIGNAL") String stopSignal,
 
-        @Setting(byDefault = "false") boolean openStdin) {
+        @Setting(byDefault = "false") boolean openStdin)
+        implements ContainerProcessBuilder.With {
 
     /** Everything as the image says. */
     public static final ContainerProcess DEFAULT =

@@ -40,6 +40,7 @@ final class AgentProducts implements AutoCloseable {
                         TaskCase.READ_LOG,
                         TaskCase.SEARCH_LOGS,
                         TaskCase.RUN_COMMAND,
+                        TaskCase.CONNECT,
                         TaskCase.RESTART,
                         TaskCase.SNAPSHOT,
                         TaskCase.PULL,

@@ -1,5 +1,6 @@
 package dev.covey.simulation.client;
 
+import dev.covey.master.elastic.projects.ProjectControlJob;
 import dev.covey.master.elastic.projects.ProjectRequests;
 import dev.covey.master.platform.command.Command;
 import dev.covey.model.json.Json;
@@ -15,8 +16,9 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <p>The lines are {@code project deploy NAME SERVICE…}, {@code project rollback NAME [to VERSION]}, {@code project
  * delete NAME [volumes]}, {@code project backup NAME}, {@code project restore NAME from PROJECT [in-place] [stopped]}
- * and {@code project start NAME}. A service is one word, {@code NAME=IMAGE:TAG}, followed by any of
- * {@code ,volume=KEY:PATH}, {@code ,protect}, {@code ,needs=SERVICE} and {@code ,env=NAME=VALUE}.
+ * and {@code project start|stop|restart NAME}. A service is one word, {@code NAME=IMAGE:TAG}, followed by any of
+ * {@code ,volume=KEY:PATH}, {@code ,protect}, {@code ,restart=POLICY}, {@code ,needs=SERVICE} and
+ * {@code ,env=NAME=VALUE}.
  */
 final class ProjectCommandParser {
     private final IdGenerator ids;
@@ -38,6 +40,8 @@ final class ProjectCommandParser {
                 project.restore(
                         line.after("from").orElseThrow(), repository.list(), line.has("in-place"), line.has("stopped"));
             case "start" -> project.startAll();
+            case "stop" -> project.control(ProjectControlJob.Action.STOP);
+            case "restart" -> project.control(ProjectControlJob.Action.RESTART);
             default -> throw new IllegalArgumentException("no such order: " + line.line());
         };
     }
@@ -63,6 +67,7 @@ final class ProjectCommandParser {
                 file.withObjectProperty("volumes").putObject(option[1].split(":", 2)[0]);
             }
             case "protect" -> service.withObjectProperty("x-covey").put("protect", true);
+            case "restart" -> service.put("restart", option[1]);
             case "needs" -> service.withArrayProperty("depends_on").add(option[1]);
             case "env" -> service.withArrayProperty("environment").add(option[1]);
             default -> throw new IllegalArgumentException("a service has no option " + option[0]);

@@ -5,6 +5,7 @@ import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
 import dev.covey.master.elastic.clusters.DeployJob;
 import dev.covey.master.elastic.clusters.RolloutJob;
 import dev.covey.master.elastic.openstack.CloudStub;
+import dev.covey.master.elastic.projects.ProjectControlJob;
 import dev.covey.master.elastic.projects.ProjectDeleteJob;
 import dev.covey.master.elastic.projects.ProjectDeployJob;
 import dev.covey.master.guests.archives.InstanceCopyJob;
@@ -107,6 +108,10 @@ final class ServedGuests implements AutoCloseable {
                 new DeployJob(pull, rollout, commands, ScriptCommandParser.SEALS),
                 new ProjectDeployJob(pull, rollout, commands, ScriptCommandParser.SEALS),
                 new ProjectDeleteJob(commands, pause),
+                new ProjectControlJob(
+                        ProjectControlJob.Action.STOP, commands, ScriptCommandParser.SEALS, Clock.system(), pause),
+                new ProjectControlJob(
+                        ProjectControlJob.Action.RESTART, commands, ScriptCommandParser.SEALS, Clock.system(), pause),
                 new FailingOrder()));
         Stream.of(VolumeAction.values()).forEach(action -> jobs.add(new VolumeJob(action, broker, commands)));
         jobs.addAll(InstanceCopyJob.all(images, ScriptCommandParser.SEALS, tasks));

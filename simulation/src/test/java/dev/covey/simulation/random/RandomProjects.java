@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * What a developer does to a project at random: deploys that change, rename or break a service or that add a volume or
- * protection, rollbacks, deletions, and restoring or emptying the trash. Like a pipeline, it confirms everything. For
- * one thread.
+ * protection, rollbacks, stops, restarts, deletions, and restoring or emptying the trash. Like a pipeline, it confirms
+ * everything. For one thread.
  */
 final class RandomProjects {
     private static final String NAME = "shop";
@@ -62,10 +62,12 @@ final class RandomProjects {
             ask("trash restore project/" + NAME);
             return;
         }
-        switch (random.below(10)) {
+        switch (random.below(12)) {
             case 0 -> ask("project rollback " + NAME + " yes");
             case 1, 2 -> ask("project delete " + NAME + (random.percent(50) ? " volumes" : "") + " yes");
             case 3 -> ask("trash empty");
+            case 4 -> ask("project stop " + NAME);
+            case 5 -> ask("project restart " + NAME);
             default -> {
                 change();
                 deploy(random.percent(25) ? "app:broken" : "app:1");

@@ -19,6 +19,10 @@ import dev.covey.wire.v1.Size;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,6 +41,7 @@ record DockerOperations(
         implements InstanceOperations {
 
     private static final long POLL_MILLIS = 500;
+    private static final int CONNECT_MILLIS = 5_000;
 
     private static final Duration REAPING_TIME = Duration.ofMillis(100);
 
@@ -44,9 +49,11 @@ record DockerOperations(
     @Override
     public void readLog(String instance, ReadLog what, TaskOutput out) throws InstanceException {
         access.call("to read the instance's log", docker -> {
-            var query = SearchLogs.newBuilder().setInstance(instance).setLines(what.getLines());
-            LogCursor cursor = new LogCursor(logs.archive(), query.build(), what.getVersion(), out::isDisconnected);
             logs.watch(instance);
+            var query = SearchLogs.newBuilder()
+                    .setInstance(logs.mostExactLog(instance))
+                    .setLines(what.getLines());
+            LogCursor cursor = new LogCursor(logs.archive(), query.build(), what.getVersion(), out::isDisconnected);
             Optional<Boolean> running = isRunning(docker, instance);
             if (running.isEmpty() && !cursor.hasLogs()) {
                 throw new IOException("its worker has no log of it");
@@ -90,20 +97,61 @@ record DockerOperations(
     public int run(String instance, RunCommand what, Input in, TaskOutput out) throws InstanceException {
         return access.call("to run a command in the instance", docker -> {
             String id = createExec(docker, instance, what);
-            CountDownLatch ended = new CountDownLatch(1);
-            try (ExecStream command = new ExecStream(access.connect(), id, what.hasTerminal())) {
+            try (ExecStream command = ExecStream.ofCommand(access.connect(), id, what.hasTerminal())) {
                 out.begun();
                 if (what.hasTerminal()) {
                     resize(docker, id, what.getTerminal());
                 }
-                InputStream typed = in.stdin(size -> resize(docker, id, size));
-                tasks.execute(() -> forwardInput(command, typed, ended, out));
-                command.copyOutput(out);
-            } finally {
-                ended.countDown();
+                relay(command, in.stdin(size -> resize(docker, id, size)), out);
             }
             return docker.finishExec(id).path("ExitCode").asInt(0);
         });
+    }
+
+    @Override
+    public void connect(String instance, int port, Input in, TaskOutput out) throws InstanceException {
+        JsonNode container = access.call("to connect to the instance", docker -> docker.inspect(instance));
+        if (!container.at("/State/Running").asBoolean(false)) {
+            if (port != 0) {
+                throw new InstanceException("The instance is not running.");
+            }
+            return; // a command need not read its input
+        }
+        try (ExecStream stream = port == 0
+                ? ExecStream.ofContainer(access.connect(), DockerConnection.name(instance))
+                : new ExecStream(open(container, port), false)) {
+            out.begun();
+            relay(stream, in.stdin(_ -> {}), out);
+        } catch (IOException e) {
+            throw new InstanceException("The connection to the instance has failed: %s.".formatted(e.getMessage()), e);
+        }
+    }
+
+    private static SocketChannel open(JsonNode container, int port) throws IOException {
+        String address = container.at("/NetworkSettings/Networks").findValuesAsString("IPAddress").stream()
+                .filter(each -> !each.isEmpty())
+                .findFirst()
+                .orElseThrow(() -> new IOException("it has no address that its worker reaches"));
+        SocketChannel channel = SocketChannel.open();
+        try {
+            channel.setOption(StandardSocketOptions.TCP_NODELAY, true)
+                    .socket()
+                    .connect(new InetSocketAddress(InetAddress.ofLiteral(address), port), CONNECT_MILLIS);
+            return channel;
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        }
+    }
+
+    private void relay(ExecStream stream, InputStream typed, TaskOutput out) throws IOException {
+        CountDownLatch ended = new CountDownLatch(1);
+        try {
+            tasks.execute(() -> forwardInput(stream, typed, ended, out));
+            stream.copyOutput(out);
+        } finally {
+            ended.countDown();
+        }
     }
 
     @Override

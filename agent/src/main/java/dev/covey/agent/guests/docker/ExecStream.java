@@ -26,18 +26,34 @@ final class ExecStream implements AutoCloseable {
     private final SocketChannel channel;
     private final OutputStream stdin;
     private final DataInputStream response;
-    private final boolean terminal;
+    private final boolean framed;
 
-    /** Starts a previously created command and attaches to it. */
-    ExecStream(SocketChannel channel, String command, boolean terminal) throws IOException {
+    /** Takes a connection that carries the bytes as they are, unless they are {@code framed}. */
+    ExecStream(SocketChannel channel, boolean framed) {
         this.channel = channel;
         this.stdin = Channels.newOutputStream(channel);
         this.response = new DataInputStream(new BufferedInputStream(Channels.newInputStream(channel)));
-        this.terminal = terminal;
-        String body = "{\"Detach\":false,\"Tty\":%s}".formatted(terminal);
+        this.framed = framed;
+    }
+
+    /** Starts a previously created command and attaches to it. */
+    static ExecStream ofCommand(SocketChannel engine, String command, boolean terminal) throws IOException {
+        ExecStream stream = new ExecStream(engine, !terminal);
+        stream.upgrade("/exec/%s/start".formatted(command), "{\"Detach\":false,\"Tty\":%s}".formatted(terminal));
+        return stream;
+    }
+
+    /** Attaches to the main process of a container until that ends. */
+    static ExecStream ofContainer(SocketChannel engine, String container) throws IOException {
+        ExecStream stream = new ExecStream(engine, true);
+        stream.upgrade("/containers/%s/attach?stream=1&stdin=1&stderr=1".formatted(container), "");
+        return stream;
+    }
+
+    private void upgrade(String path, String body) throws IOException {
         String request =
-                "POST /v1.41/exec/%s/start HTTP/1.1\r\nHost: engine\r\nConnection: Upgrade\r\nUpgrade: tcp\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"
-                        .formatted(command, body.length(), body);
+                "POST /v1.41%s HTTP/1.1\r\nHost: engine\r\nConnection: Upgrade\r\nUpgrade: tcp\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"
+                        .formatted(path, body.length(), body);
         stdin.write(request.getBytes(StandardCharsets.US_ASCII));
         String status = line();
         if (!status.matches("HTTP/1\\.1 (101|200).*")) {
@@ -74,7 +90,7 @@ final class ExecStream implements AutoCloseable {
     /** Copies the command's output until it ends. */
     void copyOutput(TaskOutput out) throws IOException {
         byte[] piece = new byte[CHUNK_BYTES];
-        if (terminal) {
+        if (!framed) {
             for (int n = response.read(piece); n >= 0; n = response.read(piece)) {
                 out.output(java.util.Arrays.copyOf(piece, n));
             }

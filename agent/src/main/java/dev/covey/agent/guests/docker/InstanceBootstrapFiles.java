@@ -54,6 +54,10 @@ record InstanceBootstrapFiles(InstanceItem instance) {
                 "Hostname",
                 process.getHostname().isEmpty() ? NetworkNames.host(instance.getName()) : process.getHostname());
         container.put("OpenStdin", process.getOpenStdin());
+        // The input of a run ends when its caller's does.
+        container.put(
+                "StdinOnce",
+                process.getOpenStdin() && instance.getRestartPolicy().equals("once"));
         if (!process.getStopSignal().isEmpty()) {
             container.put("StopSignal", process.getStopSignal());
         }

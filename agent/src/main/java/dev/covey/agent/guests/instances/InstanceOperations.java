@@ -46,4 +46,9 @@ public interface InstanceOperations {
 
     /** Runs a command in an instance and returns its exit code. */
     int run(String instance, RunCommand what, Input in, TaskOutput out) throws InstanceException;
+
+    /** Relays a connection to a TCP port of an instance, or for the port 0 to the input of its main process. */
+    default void connect(String instance, int port, Input in, TaskOutput out) throws InstanceException {
+        throw new InstanceException("Covey can connect only to a container.");
+    }
 }

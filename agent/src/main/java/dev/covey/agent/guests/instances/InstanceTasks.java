@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 
 /**
@@ -20,13 +21,19 @@ import java.util.function.Function;
 public record InstanceTasks(
         DesiredState desired, Function<String, InstanceOperations> operations, RestartRequests restarts, Path scratch) {
 
+    /** Connections stay open for hours, and must leave room for the worker's other requests. */
+    private static final int MAX_CONNECTIONS = 12;
+
     /** Returns the tasks by the type of request. */
     public Map<NodeRequest.TaskCase, NodeTask> all() {
+        Semaphore connections = new Semaphore(MAX_CONNECTIONS);
         return Map.of(
                 NodeRequest.TaskCase.READ_LOG,
                 this::readLog,
                 NodeRequest.TaskCase.RUN_COMMAND,
                 this::runCommand,
+                NodeRequest.TaskCase.CONNECT,
+                (request, reply) -> connect(request, reply, connections),
                 NodeRequest.TaskCase.RESTART,
                 this::restart,
                 NodeRequest.TaskCase.SNAPSHOT,
@@ -44,6 +51,21 @@ public record InstanceTasks(
         return operations
                 .apply(request.getInstance())
                 .run(request.getInstance(), request.getRunCommand(), reply::input, reply);
+    }
+
+    private int connect(NodeRequest request, NodeReplyStream reply, Semaphore free) throws InstanceException {
+        if (!free.tryAcquire()) {
+            throw new InstanceException(
+                    "The worker already relays %d connections. Close one.".formatted(MAX_CONNECTIONS));
+        }
+        try {
+            operations
+                    .apply(request.getInstance())
+                    .connect(request.getInstance(), request.getConnect().getPort(), reply::input, reply);
+            return 0;
+        } finally {
+            free.release();
+        }
     }
 
     private int restart(NodeRequest request, NodeReplyStream reply) throws InstanceException {

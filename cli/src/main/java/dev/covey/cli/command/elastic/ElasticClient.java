@@ -15,12 +15,15 @@ import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.LogOptions;
 import dev.covey.cli.command.LogPrinter;
 import dev.covey.cli.command.OperationFollower;
+import dev.covey.cli.command.UserTerminal;
 import dev.covey.cli.command.WaitOptions;
 import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.LogLines;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.cli.output.TableRow;
 import dev.covey.cli.output.TextTable;
 import dev.covey.model.PluralForms;
+import java.io.InputStream;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -149,8 +152,11 @@ record ElasticClient(GlobalOptions options, String noun, String name, String pat
     /** Runs a command, or a job's own for null, and returns its exit code. */
     int run(WaitOptions waiting, @Nullable List<String> command, InstantSource clock) {
         Duration timeout = ApiRequests.parseDuration(waiting.timeout());
-        var run = new ClusterRun(options.client(), path, noun, command == null ? List.of() : command);
+        Optional<InputStream> input = UserTerminal.redirectedInput();
+        var run = new ClusterRun(
+                options.client(), path, noun, command == null ? List.of() : command, input.filter(_ -> waiting.wait));
         if (!waiting.wait) {
+            input.ifPresent(_ -> options.output().note("With --no-wait, the command gets no input."));
             options.output()
                     .done(
                             run.container().json(),
@@ -159,8 +165,14 @@ record ElasticClient(GlobalOptions options, String noun, String name, String pat
                                             CellFormatter.text(run.container().name())));
             return 0;
         }
-        Api.Elastic.Run ended =
-                run.follow(new InstanceOutputPrinter(System.out, System.err), options.output()::note, clock, timeout);
+        Api.Elastic.Run ended;
+        try (LogLines out = new LogLines(line -> System.out.println(LogLines.printable(line)));
+                LogLines errors = new LogLines(line -> System.err.println(LogLines.printable(line)))) {
+            var printer = new InstanceOutputPrinter(
+                    UserTerminal.isDevice("stdout") ? out : System.out,
+                    UserTerminal.isDevice("stderr") ? errors : System.err);
+            ended = run.follow(printer, options.output()::note, clock, timeout);
+        }
         if (!ended.hasExitCode()) {
             throw new CliException(ExitCode.FAILED, CellFormatter.text(ended.message()));
         }

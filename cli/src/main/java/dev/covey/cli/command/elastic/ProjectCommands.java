@@ -3,8 +3,10 @@ package dev.covey.cli.command.elastic;
 import dev.covey.cli.api.Api;
 import dev.covey.cli.apply.ManifestReader;
 import dev.covey.cli.apply.ProjectFiles;
+import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.PortForwarder;
 import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.ConfirmOption;
 import dev.covey.cli.command.GlobalOptions;
@@ -13,6 +15,7 @@ import dev.covey.cli.command.LogOptions;
 import dev.covey.cli.command.LogPrinter;
 import dev.covey.cli.command.OperationFollower;
 import dev.covey.cli.command.TakeOverOption;
+import dev.covey.cli.command.guests.ExecSession;
 import dev.covey.cli.json.JsonSource;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
@@ -44,6 +47,7 @@ public final class ProjectCommands {
 
     private static final String ALL = "projects";
     private static final String NAME = "The project's name.";
+    private static final String SERVICE = "The service's name in the Compose file.";
     private static final String REPOSITORY =
             "Backup repository to use. Defaults to the only one that you have added, or else to the cluster's.";
 
@@ -398,6 +402,73 @@ public final class ProjectCommands {
             @Mixin OperationFollower follow,
             @Parameters(paramLabel = "PROJECT", description = NAME) String name) {
         await(options, follow, options.client().post(ApiRequests.of(ALL, name) + ":start", Map.of()));
+    }
+
+    @Command(name = "stop", description = "Stops the services and jobs of a project until it is started or deployed.")
+    void stop(
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
+            @Parameters(index = "0", paramLabel = "PROJECT", description = NAME) String name,
+            @Parameters(index = "1..*", paramLabel = "SERVICE", description = "Services to stop. Defaults to all.")
+                    @Nullable
+                    List<String> services) {
+        await(
+                options,
+                follow,
+                options.client()
+                        .post(ApiRequests.of(ALL, name) + ":stop", new Api.ControlProjectRequest().services(services)));
+    }
+
+    @Command(name = "restart", description = "Restarts the instances of a project's services, one at a time.")
+    void restart(
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
+            @Parameters(index = "0", paramLabel = "PROJECT", description = NAME) String name,
+            @Parameters(index = "1..*", paramLabel = "SERVICE", description = "Services to restart. Defaults to all.")
+                    @Nullable
+                    List<String> services) {
+        await(
+                options,
+                follow,
+                options.client()
+                        .post(
+                                ApiRequests.of(ALL, name) + ":restart",
+                                new Api.ControlProjectRequest().services(services)));
+    }
+
+    @Command(name = "exec", description = "Runs a command in a running instance of a project's service.")
+    int exec(
+            @Mixin GlobalOptions options,
+            @Parameters(index = "0", paramLabel = "PROJECT", description = NAME) String name,
+            @Parameters(index = "1", paramLabel = "SERVICE", description = SERVICE) String service,
+            @Parameters(index = "2..*", paramLabel = "COMMAND", description = "Command to run. Defaults to /bin/sh.")
+                    @Nullable
+                    List<String> command) {
+        return new ExecSession(options.client(), instanceOf(options.client(), name, service)).run(command);
+    }
+
+    @Command(name = "forward", description = "Forwards a port of this machine to a project's service.")
+    void forward(
+            @Mixin GlobalOptions options,
+            @Parameters(index = "0", paramLabel = "PROJECT", description = NAME) String name,
+            @Parameters(index = "1", paramLabel = "SERVICE", description = SERVICE) String service,
+            @Parameters(index = "2", paramLabel = "[LOCAL:]PORT", description = PortForwarder.PORTS) String ports) {
+        new PortForwarder(options.client(), client -> instanceOf(client, name, service), options.output()).run(ports);
+    }
+
+    /** Returns the API path of a service's newest running instance. */
+    private static String instanceOf(ApiClient client, String project, String name) {
+        Api.Project.Service service =
+                service(Api.Project.of(client.get(ApiRequests.of(ALL, project))).services(), name);
+        return ApiRequests.of(
+                "instances",
+                service.instances().stream()
+                        .findFirst()
+                        .orElseThrow(() -> new CliException(
+                                ExitCode.CONFLICT,
+                                CellFormatter.safe("'%s' has no running instance. %s"
+                                        .formatted(name, service.why())
+                                        .strip()))));
     }
 
     @Command(name = "delete", description = "Moves a project to the trash. Its volumes stay unless you ask.")

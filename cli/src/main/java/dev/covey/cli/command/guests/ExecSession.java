@@ -4,34 +4,23 @@ import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.InstanceInput;
 import dev.covey.cli.client.InstanceOutputPrinter;
 import dev.covey.cli.command.UserTerminal;
 import java.io.IOException;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** Runs a command in an instance for {@code covey instance exec}, attached to the local terminal or pipes. */
-final class ExecSession {
-
-    private static final int MAX_AT_ONCE = 64 << 10;
-
-    private final ApiClient client;
-    private final String path;
-
-    /**
-     * Creates a session for one instance.
-     *
-     * @param path the API path of the instance's commands
-     */
-    ExecSession(ApiClient client, String path) {
-        this.client = client;
-        this.path = path;
-    }
-
-    /** Runs the command and returns its exit code. */
-    int run(List<String> command) {
+/**
+ * Runs a command in an instance, attached to the local terminal or pipes.
+ *
+ * @param path that of the instance in the API
+ */
+public record ExecSession(ApiClient client, String path) {
+    /** Runs the command, or a shell for null, and returns its exit code. */
+    public int run(@Nullable List<String> given) {
+        List<String> command = given == null ? List.of("/bin/sh") : given;
         Api.RunCommandRequest body = new Api.RunCommandRequest().command(command);
         if (UserTerminal.find().isEmpty()) {
             return stream(body, _ -> {});
@@ -52,11 +41,11 @@ final class ExecSession {
      * @param besides a background task that receives the API path of the running command
      */
     private int stream(Api.RunCommandRequest body, Consumer<String> besides) {
-        return new InstanceOutputPrinter(System.out, System.err).copy(client.events(path, body), id -> {
-            String to = path + "/" + ApiClient.encodeSegment(id);
+        return new InstanceOutputPrinter(System.out, System.err).copy(client.events(path + "/commands", body), id -> {
+            InstanceInput input = InstanceInput.of(client, path, id);
             // Virtual threads do not keep the process alive while they block.
-            Thread _ = Thread.startVirtualThread(() -> type(to));
-            Thread _ = Thread.startVirtualThread(() -> besides.accept(to));
+            Thread _ = Thread.startVirtualThread(() -> input.send(System.in));
+            Thread _ = Thread.startVirtualThread(() -> besides.accept(input.path()));
         });
     }
 
@@ -68,23 +57,6 @@ final class ExecSession {
                     to, new Api.TerminalInputRequest().columns(size.columns()).rows(size.rows())));
         } catch (IOException | CliException e) {
             // The command has ended.
-        }
-    }
-
-    /** Forwards standard input until EOF. */
-    private void type(String to) {
-        ApiClient own = client.copy();
-        byte[] buffer = new byte[MAX_AT_ONCE];
-        try {
-            for (int n = System.in.read(buffer); n >= 0; n = System.in.read(buffer)) {
-                byte[] bytes = Arrays.copyOf(buffer, n);
-                own.post(
-                        to,
-                        new Api.TerminalInputRequest().input(Base64.getEncoder().encodeToString(bytes)));
-            }
-            own.post(to, new Api.TerminalInputRequest().end(true));
-        } catch (IOException | CliException e) {
-            // The command has exited, or its output stream reports the error.
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.ImageFile;
 import dev.covey.cli.client.InstanceOutputPrinter;
+import dev.covey.cli.client.PortForwarder;
 import dev.covey.cli.command.ApiField;
 import dev.covey.cli.command.ApiRequests;
 import dev.covey.cli.command.ConfirmOption;
@@ -303,8 +304,19 @@ public final class InstanceCommands {
             @Parameters(index = "1..*", paramLabel = "COMMAND", description = "Command to run. Defaults to /bin/sh.")
                     @Nullable
                     List<String> command) {
-        List<String> run = command == null ? List.of("/bin/sh") : command;
-        return new ExecSession(globalOptions.client(), ApiRequests.of(ALL, name) + "/commands").run(run);
+        return new ExecSession(globalOptions.client(), ApiRequests.of(ALL, name)).run(command);
+    }
+
+    @Command(name = "forward", description = "Forwards a port of this machine to a container.")
+    void forward(
+            @Mixin GlobalOptions globalOptions,
+            @Parameters(index = "0", paramLabel = "INSTANCE", description = "The instance's name or id.") String name,
+            @Parameters(index = "1", paramLabel = "[LOCAL:]PORT", description = PortForwarder.PORTS) String ports) {
+        String path = ApiRequests.of(
+                ALL,
+                Api.Instance.of(globalOptions.client().get(ApiRequests.of(ALL, name)))
+                        .id());
+        new PortForwarder(globalOptions.client(), _ -> path, globalOptions.output()).run(ports);
     }
 
     @Command(name = "explain", description = "Explains the scheduler's decision for an instance.")

@@ -105,6 +105,12 @@ final class ProjectTest {
                 volumes: ["./uploads:/uploads"]
                 networks: [back]
                 x-covey: {<<: *common}
+              twin:
+                image: shop-proxy
+                restart: "no"
+                stop_signal: SIGKILL
+                networks: [front]
+                x-covey: {rollout: {minReady: 1}}
             networks: {front: {}, back: {}}
             secrets: {token: {external: true}}
             volumes:
@@ -210,6 +216,46 @@ final class ProjectTest {
 
     @Test
     @Order(4)
+    void theDailyCommandsWork() {
+        assertThat(shell("covey project exec shop twin -- cat /www/index.html")).startsWith("proxied\nexit 0");
+        assertThat(shell(
+                                "head -c 3000000 /dev/urandom >/root/input; md5sum </root/input; covey service run shop-twin -- busybox md5sum </root/input")
+                        .lines()
+                        .limit(2)
+                        .distinct())
+                .hasSize(1);
+        assertThat(
+                        shell(
+                                ": | covey service run shop-twin -- cat && echo unread | covey service run shop-twin -- busybox true"))
+                .isEqualTo("exit 0\n");
+
+        try (RunningProcess forward = machines.start(master, "forward", "project forward shop db 15432:5432")) {
+            VpnTestCluster.until("it listens", () -> forward.output().contains("leads to port 5432"));
+            assertThat(master.run(BIN + "/psql -h 127.0.0.1 -p 15432 -U postgres -Atc 'TABLE t' | wc -l")
+                            .strip())
+                    .isEqualTo("1000");
+        }
+
+        String started = "SELECT pg_postmaster_start_time()";
+        String before = sql("db", started);
+        assertThat(shell("covey project restart shop db")).endsWith("exit 0\n").doesNotContain("attempt", "epoch");
+        assertThat(sql("db", started)).isNotEqualTo(before);
+
+        one.run("podman kill covey-"
+                + TestMachines.asked(master, "instances/shop-twin-1").path("id").asString());
+        awaitOutput("covey project show shop", "Its restart policy leaves it stopped");
+        assertThat(shell("covey project deploy && covey project exec shop twin -- busybox true"))
+                .endsWith("exit 0\n");
+
+        assertThat(shell("covey project stop shop twin && covey project exec shop twin -- busybox true"))
+                .contains("has no running instance");
+        assertThat(shell("covey project start shop && covey project exec shop twin -- busybox true"))
+                .contains("stays at version 1")
+                .endsWith("exit 0\n");
+    }
+
+    @Test
+    @Order(5)
     void aRenamedDatabaseStopsBeforeItsSuccessorStarts() {
         RunningProcess counter = one.start(
                 "counter",
@@ -227,7 +273,7 @@ final class ProjectTest {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void aVolumeThatTheFileDropsStaysAtTheImagesVolume() {
         assertThat(
                         shell(
@@ -238,7 +284,7 @@ final class ProjectTest {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void anotherProjectTakesNothingOver() {
         String other = """
                 mkdir -p /root/bob/shop && cd /root/bob/shop && cat >compose.yaml <<'END'
@@ -265,7 +311,7 @@ final class ProjectTest {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void aFullVolumeSaysSoAndGrowsOnceItHasNoSize() {
         String deploy = """
         mkdir -p /root/bulk && cd /root/bulk && cat >compose.yaml <<'END'
@@ -300,7 +346,7 @@ final class ProjectTest {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void imagesAndFilesChangeTogetherOrNotAtAll() {
         one.run(
                 BOUND,
@@ -317,7 +363,7 @@ final class ProjectTest {
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void theMasterFinishesADeployAloneAndAfterItsOwnRestart() {
         assertThat(shell("echo TAG=2 >>.env; covey project deploy --no-wait")).endsWith("exit 0\n");
         VpnTestCluster.until(
@@ -339,7 +385,7 @@ final class ProjectTest {
     }
 
     @Test
-    @Order(10)
+    @Order(11)
     void oneCommandBacksItUpAndOneRestoresACopyBesideIt() {
         exec("proxy", "echo kept >/state/file");
         assertThat(
@@ -357,7 +403,7 @@ final class ProjectTest {
     }
 
     @Test
-    @Order(11)
+    @Order(12)
     void aProtectedDatabaseFailsOverAndStillGetsNewVersions() {
         join(machines, master, two);
         String protect =
@@ -388,7 +434,7 @@ final class ProjectTest {
 
     /** The worker that has the repository becomes a cluster of its own, without the registry. */
     @Test
-    @Order(12)
+    @Order(13)
     void oneCommandRestoresItIntoANewClusterWithItsSecretsAndDomains() {
         List.of(master, two).forEach(LabHost::powerOff);
         one.reboot();

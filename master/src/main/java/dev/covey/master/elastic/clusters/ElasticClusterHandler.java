@@ -179,9 +179,11 @@ public final class ElasticClusterHandler {
 
     /** Runs a command once in a new container of the cluster with this id. */
     public ApiResponse run(ApiCall call, String cluster) {
+        var body = call.body(StartRunRequest.class);
         return executor.create(
                 call,
-                new StartRun(cluster, call.body(StartRunRequest.class).command().orElse(List.of())));
+                new StartRun(
+                        cluster, body.command().orElse(List.of()), body.input().orElse(false)));
     }
 
     private ApiResponse update(ApiCall call, Command command) {
@@ -299,8 +301,9 @@ public final class ElasticClusterHandler {
      * The request to run a command.
      *
      * @param command The program and its arguments. Default: a job's own command.
+     * @param input Whether its standard input stays open until a connection to it has ended.
      */
-    record StartRunRequest(Optional<List<String>> command) {}
+    record StartRunRequest(Optional<List<String>> command, Optional<Boolean> input) {}
 
     /**
      * The simulated load in a request.

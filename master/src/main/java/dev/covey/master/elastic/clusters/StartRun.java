@@ -1,6 +1,7 @@
 package dev.covey.master.elastic.clusters;
 
 import dev.covey.master.elastic.control.JobRuns;
+import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.JobRun;
 import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.command.Command;
@@ -14,6 +15,8 @@ import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticSpec;
 import dev.covey.model.elastic.WorkloadShape;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.guests.LaunchSettings;
+import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
@@ -23,9 +26,15 @@ import java.util.List;
  *
  * @param cluster id
  * @param command empty for a job's own command
+ * @param input whether the caller sends it input
  */
-public record StartRun(String cluster, List<String> command) implements Command {
+public record StartRun(String cluster, List<String> command, boolean input) implements Command {
     private static final int MAX_RUNNING = 10;
+
+    /** Creates a run without input. */
+    public StartRun(String cluster, List<String> command) {
+        this(cluster, command, false);
+    }
 
     @Override
     public Kind kind() {
@@ -75,8 +84,21 @@ public record StartRun(String cluster, List<String> command) implements Command 
                         "The %s's release command has not succeeded yet."
                                 .formatted(spec.shape().noun())));
         TransactionBuilder builder = context.newTransaction().expectUnchanged(Key.specPrefix(CoreKinds.CLUSTER));
-        JobRun run = runs.start(context.ids().id(), JobRun.RunTrigger.REQUEST, version, command, builder);
+        JobRun run = runs.start(
+                context.ids().id(),
+                JobRun.RunTrigger.REQUEST,
+                input ? withOpenInput(version) : version,
+                command,
+                builder);
         return CommandPlan.of(builder, new Key(GuestKinds.INSTANCE, run.instance()), "name " + run.name());
+    }
+
+    private static ElasticState.Version withOpenInput(ElasticState.Version version) {
+        WorkerInstanceSpec template = version.member().onWorker().orElseThrow();
+        LaunchSettings setting = template.setting();
+        return new ElasticState.Version(
+                version.number(),
+                template.withSetting(setting.withProcess(setting.process().withOpenStdin(true))));
     }
 
     /** Omits the command, which may hold secret values. */

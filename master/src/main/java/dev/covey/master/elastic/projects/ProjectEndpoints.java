@@ -36,6 +36,7 @@ import dev.covey.model.elastic.ProjectDefinition;
 import dev.covey.model.elastic.ProjectOrigin;
 import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.guests.GuestKinds;
+import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.wire.BackupOwners;
@@ -87,6 +88,13 @@ public record ProjectEndpoints(
      * @param version A kept version. Default: the one before the current version.
      */
     record RollBackProjectRequest(Optional<Integer> version) {}
+
+    /**
+     * The request to stop or restart a project.
+     *
+     * @param services The names of some of its services. Default: all.
+     */
+    record ControlProjectRequest(Optional<List<String>> services) {}
 
     /**
      * The request to back up a project.
@@ -175,6 +183,12 @@ public record ProjectEndpoints(
                                         RollBackProjectRequest.class)
                                 .withOwnPlan(),
                         this::rollBack),
+                control(
+                        ProjectControlJob.Action.STOP,
+                        "Stops the services and jobs of a project, each before those that it needs."),
+                control(
+                        ProjectControlJob.Action.RESTART,
+                        "Restarts the instances of a project's services, one at a time."),
                 write(
                         RequestMethod.POST,
                         ONE + ":start",
@@ -193,6 +207,22 @@ public record ProjectEndpoints(
                                                 StartProjectDeploy.starting(call.variable("project"), context, seals),
                                         true,
                                         seals))));
+    }
+
+    private ApiEndpoint control(ProjectControlJob.Action action, String summary) {
+        return write(
+                RequestMethod.POST,
+                ONE + ":" + EnumNames.of(action),
+                starts(summary, ControlProjectRequest.class).withoutPlan(),
+                call -> executor.accept(
+                        call,
+                        ProjectControlJob.start(
+                                action,
+                                ids.id(),
+                                call.variable("project"),
+                                call.body(ControlProjectRequest.class)
+                                        .services()
+                                        .orElse(List.of()))));
     }
 
     private List<ApiEndpoint> uploadEndpoints() {

@@ -81,12 +81,16 @@ record ProjectStop(BackupFill fill, Resource<ProjectSpec, NoStatus> project) {
         fill.commit(
                 "services " + stopped,
                 project.key(),
-                changes -> changes.write(builder -> ids.stream()
-                        .flatMap(id -> changes.resources().get(ElasticKinds.ELASTIC_CLUSTER, id).stream())
-                        .forEach(service -> builder.update(
-                                service,
-                                new ElasticClusterSpec(
-                                        service.spec().definition().withStopped(stopped))))));
+                changes -> changes.write(builder -> mark(changes.resources(), ids, stopped, builder)));
+    }
+
+    /** Lets the services and jobs with these ids stop, or start again. */
+    static void mark(Resources resources, Collection<String> ids, boolean stopped, TransactionBuilder builder) {
+        ids.stream()
+                .flatMap(id -> resources.get(ElasticKinds.ELASTIC_CLUSTER, id).stream())
+                .forEach(service -> builder.update(
+                        service,
+                        new ElasticClusterSpec(service.spec().definition().withStopped(stopped))));
     }
 
     /** Adds to the exchange that no service starts, or returns to, a version that belongs to the other data. */

@@ -34,6 +34,9 @@ record ProjectTokens(StoreReader reader) {
         api.admitProjectTokens(RequestMethod.GET, instance, this::isOwnInstance);
         api.admitProjectTokens(RequestMethod.GET, instance + "/log", this::isOwnInstance);
         api.admitProjectTokens(RequestMethod.GET, instance + "/logs", this::isOwnInstance);
+        // A run reaches as much, and needs these for its input.
+        api.admitProjectTokens(RequestMethod.POST, instance + "/connections", this::isOwnInstance);
+        api.admitProjectTokens(RequestMethod.POST, instance + "/commands/{command}", this::isOwnInstance);
         api.admitProjectTokens(RequestMethod.GET, ServiceLogEndpoints.OF_CLUSTER, this::isOwnService);
         api.admitProjectTokens(
                 RequestMethod.GET,

@@ -11,10 +11,12 @@ import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.health.StoredCondition;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.model.FlattenedFields;
+import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.model.StateEnum;
 import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.HealthCondition;
 import dev.covey.model.elastic.ElasticClusterSpec;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ElasticSpec;
@@ -24,10 +26,12 @@ import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.storage.VolumeSpace;
 import dev.covey.runtime.resource.Resources;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -60,7 +64,7 @@ public record ProjectView(
         ACTIVE,
         /** No service and no job runs. */
         STOPPED,
-        /** A service is unhealthy or missing. */
+        /** A service is unhealthy or missing, or a volume or a domain has a fault. */
         DEGRADED,
         /** The last deploy has neither succeeded nor been rolled back. */
         FAILED
@@ -75,6 +79,7 @@ public record ProjectView(
      * @param size Desired number of instances.
      * @param addresses Its domains, and its published ports in the form HOST:PORT->CONTAINER_PORT.
      * @param protection What the loss of its worker would do to it, in sentences; empty if it has no data.
+     * @param instances The names of its running instances, newest first.
      */
     public record ProjectService(
             String name,
@@ -87,7 +92,8 @@ public record ProjectView(
             int healthy,
             int size,
             List<String> addresses,
-            String protection) {}
+            String protection,
+            List<String> instances) {}
 
     /**
      * One volume.
@@ -142,15 +148,24 @@ public record ProjectView(
                 .findFirst()
                 .filter(version -> version.phase() == DeployPhase.FAILED)
                 .map(DeployedVersion::why);
-        Optional<String> fault = Stream.concat(
+        Optional<String> fault = Stream.of(
                         spec.services().entrySet().stream()
                                 .filter(entry -> !resources.exists(CoreKinds.CLUSTER, entry.getValue()))
                                 .map(entry -> "Service '%s' was deleted. Deploy the project again."
                                         .formatted(entry.getKey())),
+                        Stream.concat(
+                                        ProjectVolumes.all(resources, resource.id(), spec).values().stream()
+                                                .map(volume -> volume.resource().key()),
+                                        spec.domains().stream().map(id -> new Key(ElasticKinds.DOMAIN, id)))
+                                .flatMap(part -> StoredCondition.of(resources, part).stream())
+                                .filter(condition ->
+                                        condition.impact() == HealthCondition.Impact.FAULT && !condition.planned())
+                                .map(HealthCondition::text),
                         services.stream()
                                 .filter(service -> service.state() != ClusterStatus.State.ACTIVE
                                         && service.state() != ClusterStatus.State.STOPPED)
                                 .map(service -> service.name() + ": " + service.why()))
+                .flatMap(Function.identity())
                 .findFirst();
         boolean updating = operation
                 .filter(each -> !each.spec().type().equals(ProjectBackupJob.TYPE))
@@ -223,7 +238,14 @@ public record ProjectView(
                                         .isEmpty())
                         .findFirst()
                         .map(member -> ProtectionView.of(member, resources).summary())
-                        .orElse(""));
+                        .orElse(""),
+                members.stream()
+                        .filter(member -> member.status()
+                                .filter(each -> each.state() == InstanceStatus.State.RUNNING)
+                                .isPresent())
+                        .sorted(Comparator.comparing(member -> member.meta().createdAt(), Comparator.reverseOrder()))
+                        .map(Resource::name)
+                        .toList());
     }
 
     private static ProjectVolume volume(String key, PlacedVolume volume, ProjectSpec project, ViewContext context) {

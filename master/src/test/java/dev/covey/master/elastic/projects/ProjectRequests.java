@@ -96,6 +96,11 @@ public record ProjectRequests(String operation, String project, BlobStore blobs,
                 operation, context -> StartProjectDeploy.starting(project, context, seals), true, seals);
     }
 
+    /** Stops or restarts all its services. */
+    public Command control(ProjectControlJob.Action action) {
+        return ProjectControlJob.start(action, operation, project, List.of());
+    }
+
     private static String repository(CommandContext context) {
         return context.resources().list(GuestKinds.REPOSITORY).getFirst().name();
     }

@@ -34,6 +34,7 @@ import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.wire.request.MessageBytes;
+import dev.covey.wire.v1.Connect;
 import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.NodeRequestInput;
 import dev.covey.wire.v1.OpenConsole;
@@ -120,6 +121,17 @@ public final class InstanceConsoleEndpoints {
                                 200,
                                 EndpointDoc.Payload.of(SseWriter.TYPE)),
                         this::console),
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
+                        ONE + "/connections",
+                        AccessLevel.OPERATOR,
+                        new EndpointDoc(
+                                TAG,
+                                "Connects to a container's port or to the input of a run. It takes input like a command.",
+                                EndpointDoc.Payload.of(ConnectRequest.class),
+                                200,
+                                EndpointDoc.Payload.of(SseWriter.TYPE)),
+                        this::connect),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         ONE + ":restart",
@@ -250,6 +262,27 @@ public final class InstanceConsoleEndpoints {
                 NodeRequest.newBuilder().setOpenConsole(OpenConsole.newBuilder().setVnc(vnc)));
     }
 
+    private ApiResponse connect(ApiCall call) {
+        Optional<Integer> port = call.body(ConnectRequest.class).port();
+        port.ifPresent(number -> FieldChecks.that(number >= 1 && number <= 65_535, "port", "from 1 to 65535", number));
+        var instance = executor.reader().local().find(GuestKinds.INSTANCE, call.variable("instance"));
+        FieldChecks.require(
+                port.isPresent()
+                        || instance.spec()
+                                .owner()
+                                .filter(InstanceSpec.Owner::isJob)
+                                .isPresent(),
+                "port",
+                "is required, unless the instance is a run.");
+        requireAdminForNode(call);
+        call.endDryRun("The connection is opened.");
+        // The start of a run is recorded already.
+        port.ifPresent(number ->
+                executor.execute(call, new RecordInstanceExec(instance.id(), "a connection to port " + number)));
+        return attach(
+                call, NodeRequest.newBuilder().setConnect(Connect.newBuilder().setPort(port.orElse(0))));
+    }
+
     /** Starts a request that takes input, and streams its output. */
     private ApiResponse attach(ApiCall call, NodeRequest.Builder nodeRequest) {
         NodeRequestBroker.ActiveRequest request = ask(call, nodeRequest);
@@ -339,6 +372,13 @@ public final class InstanceConsoleEndpoints {
             List<String> command,
             @IntRange(min = 1, max = LARGEST_TERMINAL) Optional<Integer> columns,
             @IntRange(min = 1, max = LARGEST_TERMINAL) Optional<Integer> rows) {}
+
+    /**
+     * The request to connect to a container.
+     *
+     * @param port Its TCP port. Without one, the connection leads to the input of a run that takes input.
+     */
+    record ConnectRequest(@IntRange(min = 1, max = 65_535) Optional<Integer> port) {}
 
     /** The consoles of a virtual machine. */
     enum ConsoleType {
