@@ -227,3 +227,25 @@ test("a project shows its file, and the next deploy starts from it and its varia
   await button(page, "Show plan").click();
   await expect(dialogOf(page)).toContainText("lack MODE");
 });
+
+test("the first Escape keeps what was typed", async ({ page, enter }) => {
+  await enter("/projects");
+  await page.getByRole("button", { name: "Deploy a Compose file" }).first().click();
+  await page.getByLabel("Project name").fill("wiki");
+  await page.keyboard.press("Escape");
+  await expect(dialogOf(page)).toContainText("Press Escape again");
+  await expect(page.getByLabel("Project name")).toHaveValue("wiki");
+  await page.keyboard.press("Escape");
+  await expect(page.getByLabel("Project name")).toHaveCount(0);
+});
+
+test("a project is stopped from its menu", async ({ page, enter, cluster }) => {
+  await deploy(cluster, "one");
+  await enter(WIKI);
+  await page.getByRole("button", { name: "Actions for wiki" }).click();
+  await page.getByRole("menuitem", { name: "Stop…" }).click();
+  await button(page, "Stop").click();
+  await expect(dialogOf(page)).toContainText("Stop project wiki");
+  await cluster.advance(30_000);
+  await expect(dialogOf(page)).toContainText("app: It is stopped.");
+});

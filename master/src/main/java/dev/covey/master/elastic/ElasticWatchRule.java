@@ -74,6 +74,8 @@ record ElasticWatchRule() implements WatchRule {
                 .or(() -> clusterOf(change)
                         .or(() -> change.idOf(CoreKinds.CLUSTER))
                         .or(() -> change.idOf(GuestKinds.VOLUME))
+                        .or(() ->
+                                StoredCondition.subjectOf(change.change().key()).map(Key::id))
                         .flatMap(id -> ProjectSpec.owning(resources, id)));
     }
 
