@@ -14,7 +14,7 @@ interface Props {
 const ACTIONS = {
   stop: {
     verb: "Stop",
-    description: "Nothing runs until you start or deploy the project. Its data stays.",
+    description: "What you stop stays stopped until you start or deploy the project. Data stays.",
   },
   restart: {
     verb: "Restart",
