@@ -12,9 +12,8 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Streams the input and output of a command in a container (Docker Engine API 1.41, "Hijacking" and "Stream format").
- * The connection switches from HTTP to a raw stream, and the input can end before the output. Input and output may each
- * use their own thread.
+ * Streams the input and output of a process in a container (Docker Engine API 1.41, "Hijacking" and "Stream format"),
+ * or of a TCP connection to it. The input can end before the output. Input and output may each use their own thread.
  */
 final class ExecStream implements AutoCloseable {
 
