@@ -71,7 +71,7 @@ final class ComposeFacts {
             facts.addReferenceChecksAndLimits(service);
             facts.addReferenceConnections(service, project);
             facts.addReferenceMounts(service, project);
-            facts.addReferenceBuild(service.path("build"));
+            facts.addReferenceBuild(referenceBuild(service, project));
         });
         return all;
     }
@@ -304,6 +304,18 @@ final class ComposeFacts {
                 Path.of(build.context()).resolve(build.dockerfile().isEmpty() ? "Dockerfile" : build.dockerfile()));
         put("stage", build.target());
         putVariables("argument", Json.tree(build.arguments()));
+    }
+
+    /** compose-go leaves it to the engine that a service runs the image which another one builds. */
+    private static JsonNode referenceBuild(JsonNode service, JsonNode project) {
+        Stream<JsonNode> sameImage = project.path("services")
+                .valueStream()
+                .filter(other -> service.has("image") && other.path("image").equals(service.path("image")));
+        return Stream.concat(Stream.of(service), sameImage)
+                .filter(each -> each.has("build"))
+                .findFirst()
+                .orElse(service)
+                .path("build");
     }
 
     private void addReferenceBuild(JsonNode build) {
