@@ -4,11 +4,14 @@ import { useItems } from "~/platform/live/hooks";
 import { FieldRow } from "~/platform/ui/Field";
 import { Notice } from "~/platform/ui/Notice";
 import { Switch } from "~/platform/ui/Switch";
-import { SIZE, THOUSANDTHS } from "~/platform/forms/codecs";
+import { SIZE, THOUSANDTHS, zeroAsEmpty } from "~/platform/forms/codecs";
 import { useElasticFields } from "./useElasticForm";
 import { RegistryLogin } from "~/guests/images/RegistryLogin";
 import { useOffer } from "~/guests/instances/useOffer";
 import { useRoom } from "~/guests/instances/useRoom";
+
+const PROCESSORS = zeroAsEmpty(THOUSANDTHS);
+const MEMORY = zeroAsEmpty(SIZE);
 
 /** The image and the size of an elastic cluster's instances. */
 export function ImageAndFlavor() {
@@ -54,8 +57,8 @@ export function ImageAndFlavor() {
       />
       {onWorkers && form.values.flavor === "" ? (
         <FieldRow>
-          <form.Text name="cpuMillis" label="Processors" as={THOUSANDTHS} placeholder="1" />
-          <form.Text name="memoryBytes" label="Memory" as={SIZE} placeholder="512 MiB" />
+          <form.Text name="cpuMillis" label="Processors" as={PROCESSORS} placeholder="No limit" />
+          <form.Text name="memoryBytes" label="Memory" as={MEMORY} placeholder="No limit" />
         </FieldRow>
       ) : null}
     </>

@@ -65,12 +65,17 @@ export function GuestSize(props: { vm: boolean; flavor: string; onFlavor?(id: st
       />
       {flavor === "" ? (
         <FieldRow>
-          <form.Text name="cpuMillis" label="Processors" as={THOUSANDTHS} placeholder="1" />
+          <form.Text
+            name="cpuMillis"
+            label="Processors"
+            as={THOUSANDTHS}
+            placeholder={vm ? "1" : "No limit"}
+          />
           <form.Text
             name="memoryBytes"
             label="Memory"
             as={SIZE}
-            placeholder={vm ? "1 GiB" : "512 MiB"}
+            placeholder={vm ? "1 GiB" : "No limit"}
           />
           <form.Text
             name="diskBytes"

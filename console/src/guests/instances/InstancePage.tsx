@@ -118,8 +118,8 @@ function Hardware(props: { guest: Guest; flavor: string }) {
   return (
     <FactCard title="Hardware">
       {props.flavor === "" ? null : <Fact name="Flavor">{props.flavor}</Fact>}
-      <Fact name="Processors">{cpuMillis / 1000}</Fact>
-      <Fact name="Memory">{binary(memoryBytes)}</Fact>
+      <Fact name="Processors">{cpuMillis / 1000 || "No limit"}</Fact>
+      <Fact name="Memory">{memoryBytes === 0 ? "No limit" : binary(memoryBytes)}</Fact>
       <Fact name="Disk">{diskBytes === 0 ? "No limit" : binary(diskBytes)}</Fact>
       {machine ? <Fact name="Processor model">{machine.cpuModel}</Fact> : null}
       {machine ? <Fact name="Firmware">{machine.firmware.toUpperCase()}</Fact> : null}

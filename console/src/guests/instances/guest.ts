@@ -33,9 +33,10 @@ export function typeOf({ guest }: Instance): string {
   return guest.vm ? "Virtual machine" : "Container";
 }
 
-/** "2 CPU, 4 GiB". */
-export function sizeOf(guest: Guest): string {
-  return `${guest.cpuMillis / 1000} CPU, ${binary(guest.memoryBytes)}`;
+/** "2 CPU, 4 GiB", without what has no limit. */
+export function sizeOf({ cpuMillis, memoryBytes }: Pick<Guest, "cpuMillis" | "memoryBytes">) {
+  const limits = [cpuMillis && `${cpuMillis / 1000} CPU`, memoryBytes && binary(memoryBytes)];
+  return limits.filter(Boolean).join(", ") || "No limit";
 }
 
 /** The address in the private network first, then those that the guest agent reports. */

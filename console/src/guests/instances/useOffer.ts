@@ -1,10 +1,9 @@
 import { useQuery } from "@tanstack/react-query";
 import { call } from "~/platform/api/client";
 import { apiPath } from "~/platform/api/paths";
-import type { Flavor } from "~/platform/api/types/instance";
 import { useItems } from "~/platform/live/hooks";
 import type { Choice } from "~/platform/ui/Select";
-import { binary } from "~/platform/util/bytes";
+import { sizeOf } from "./guest";
 import { named } from "~/platform/forms/choices";
 
 export interface Offer {
@@ -48,8 +47,4 @@ export function useCloudOffer(cloud: string) {
     enabled: cloud !== "",
     staleTime: 60_000,
   });
-}
-
-function sizeOf(flavor: Flavor): string {
-  return `${flavor.cpuMillis / 1000} CPU, ${binary(flavor.memoryBytes)} of memory`;
 }

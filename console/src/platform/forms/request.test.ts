@@ -45,6 +45,6 @@ it("a patch clears a date with null", () => {
 it("bounds are checked, and named in the unit of the field", () => {
   const { cpuMillis = {}, name = {} } = REQUESTS.CreateFlavorRequest;
   expect(violation(cpuMillis, 10, THOUSANDTHS)).toBeUndefined();
-  expect(violation(cpuMillis, 9, THOUSANDTHS)).toBe("A number from 0.01 to 1024.");
+  expect(violation(cpuMillis, 1_024_001, THOUSANDTHS)).toBe("A number from 0 to 1024.");
   expect(violation(name, "")).toBe("This field is required.");
 });

@@ -15,4 +15,10 @@ public @interface SinceLevel {
 
     /** The number of the feature level. */
     int value();
+
+    /** A record whose fields the older releases know, but not with all their values. */
+    interface ByValue {
+        /** Returns the feature level that its values need; 0 for any. */
+        int neededLevel();
+    }
 }

@@ -68,8 +68,18 @@ public final class FieldTemplate {
         }
         return switch (format) {
             case "", "words" -> CellFormatter.text(value);
+            case "size" -> size(value.path("cpuMillis"), value.path("memoryBytes"));
             case "percent" -> CellFormatter.percent(value);
             default -> CellFormatter.of(ValueFormat.valueOf(format.toUpperCase(Locale.ROOT)), value);
         };
+    }
+
+    private static String size(JsonNode cpuMillis, JsonNode memoryBytes) {
+        String limits = Stream.of(
+                        cpuMillis.asLong(0) == 0 ? "" : CellFormatter.cores(cpuMillis.asLong(0)) + " CPU",
+                        CellFormatter.capacity(memoryBytes))
+                .filter(limit -> !limit.isEmpty())
+                .collect(Collectors.joining(", "));
+        return limits.isEmpty() && cpuMillis.isNumber() ? "no limit" : limits;
     }
 }

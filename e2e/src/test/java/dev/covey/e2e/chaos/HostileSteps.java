@@ -2,6 +2,7 @@ package dev.covey.e2e.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.e2e.acceptance.SmallMemory;
 import dev.covey.e2e.acceptance.TestMachines;
 import dev.covey.e2e.acceptance.TrafficClient;
 import dev.covey.e2e.lab.LabHost;
@@ -20,15 +21,18 @@ final class HostileSteps {
 
     private static void container(StepContext step) {
         ChaosCluster cluster = step.cluster;
-        cluster.covey(
-                "instance create hostile --image blue --cpu 0.2 --memory 64M --disk 20MB --max-processes 50 --node "
-                        + step.target().name() + " -- sh -c 'trap exit TERM; sleep 999 & wait'");
+        cluster.covey("instance create hostile --image blue --cpu 0.2 --disk 20MB --max-processes 50 --node "
+                + step.target().name() + " -- sh -c 'trap exit TERM; sleep 999 & wait'");
         UnaryOperator<String> inside = script ->
                 cluster.machines.tried(cluster.master(), "instance exec hostile -- sh -c '%s'".formatted(script));
         step.attempt(() -> {
             assertThat(inside.apply("busybox fallocate -l 30G /a")).contains("No space left");
-            assertThat(inside.apply("busybox dd if=/dev/zero of=/dev/null bs=500M count=1; echo $?"))
-                    .contains("137");
+            try (var _ = new SmallMemory(step.target())) {
+                cluster.await(
+                        "the kernel ends what takes all memory",
+                        () -> assertThat(inside.apply("busybox dd if=/dev/zero of=/dev/null bs=500M count=1; echo $?"))
+                                .contains("137"));
+            }
             assertThat(inside.apply("cat /dev/zero >/b")).contains("No space left");
             assertThat(inside.apply("for i in $(busybox seq 200); do sleep 99 >&- 2>&- & done"))
                     .contains("can't fork");

@@ -72,7 +72,8 @@ final class ComposeFileTest {
                             environment: {spring.profile: $NOBODY_SET_THIS}
                             volumes: ["./data:/data"]
                         """).succeeded())
-                .contains("512 MiB", "'services.web.labels' is ignored", "NOBODY_SET_THIS is not set")
+                .doesNotContain("512 MiB")
+                .contains("'services.web.labels' is ignored", "NOBODY_SET_THIS is not set")
                 .contains("starts with a copy of the folder", "is built on this machine", "environment.spring.profile");
     }
 

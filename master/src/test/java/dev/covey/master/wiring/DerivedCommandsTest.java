@@ -302,7 +302,8 @@ final class DerivedCommandsTest {
         assertThat(covey("cluster update shop --drain 2m --label team=web --plan"))
                 .contains("elastic.drainSeconds: 60 -> 120", "labels.team: null -> \"web\"");
         assertThat(covey("cluster update shop --drain 5 --plan")).contains("elastic.drainSeconds: 60 -> 5");
-        assertThat(tried("instance create box --image web --cpu 0 --no-wait").err())
+        assertThat(tried("instance create box --image web --cpu 0.001 --no-wait")
+                        .err())
                 .contains("--cpu must be a number from 0.01 to 1024");
         assertThat(lines("operation show " + operation.path("id").asString()))
                 .contains("State Pending", "STAGE STATE MESSAGE");

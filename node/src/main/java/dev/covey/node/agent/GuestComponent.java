@@ -134,6 +134,7 @@ public final class GuestComponent implements AgentProduct {
     private final SingletonLeases leases;
     private final WireGuardDriver tunnels;
     private final NameServers nameServers;
+    private final ServiceReconciler services;
     private final Map<NodeRequest.TaskCase, NodeTask> tasks;
 
     GuestComponent(AgentCore core) throws IOException {
@@ -169,6 +170,7 @@ public final class GuestComponent implements AgentProduct {
                 () -> HostNetworks.read(ownDevices), core.masters()::list, core.connected(), context.clock());
         nameServers = new NameServers(
                 context.node().nodeId(), NodePorts.nameServers(context.node().ports()), desired, host, report);
+        services = new ServiceReconciler(context.node().nodeId(), desired, host, networks, report);
         startInstances(core.capacity(), core.connected(), networks);
         startNetworks(networks);
     }
@@ -181,7 +183,7 @@ public final class GuestComponent implements AgentProduct {
         for (StepLoop each : List.of(
                 loop("member-ports", memberPorts),
                 loop("name-servers", nameServers),
-                loop("services", new ServiceReconciler(node, desired, host, guard, report)),
+                loop("services", services),
                 loop("network-groups", new NetworkGroupFilter(node, desired, host, guard, report)),
                 loop("networks", new NetworkReconciler(desired, tunnels, engines.names(), guard, report)))) {
             desired.onChange(each::wake);
@@ -265,6 +267,7 @@ public final class GuestComponent implements AgentProduct {
                         context.clock())
                 .all());
         all.putAll(new VolumeTasks(desired, engines.volumes(), replicator).all());
+        all.putAll(engines.docker().composeTasks(desired).all());
         all.put(NodeRequest.TaskCase.SEARCH_LOGS, new LogSearchTask(engines.logs()));
         all.put(NodeRequest.TaskCase.OPEN_CONSOLE, new MachineConsoles(engines.qemu()::connect, context.tasks()));
         all.put(
@@ -317,19 +320,14 @@ public final class GuestComponent implements AgentProduct {
                     ranges,
                     context.tasks()::executeHeavy);
             String name = containers ? "instances" : "machines";
-            reconcilers.add(loop(name, new InstanceReconciler(desired, dependencies, report, memory(name))));
+            var instances = new InstanceReconciler(desired, dependencies, report, memory(name));
+            reconcilers.add(loop(name, now -> {
+                // A load balancer must have its port back before the instance behind it is stopped.
+                var _ = services.step(now);
+                return instances.step(now);
+            }));
         }
-        VolumeReconciler volumes = new VolumeReconciler(
-                desired,
-                engines.volumes(),
-                replicator,
-                context.clusterTime()::millis,
-                new RecentStart(context.clock().millis(), context.clock().nanos()),
-                context.images().fetcher(NodeImageStore.User.VOLUMES),
-                report,
-                new AssignmentHistory(memory("volumes")),
-                new UnassignedGrace(connected),
-                context.tasks()::executeHeavy);
+        VolumeReconciler volumes = volumeReconciler(connected);
         StepLoop pools = loop("pools", new PoolMonitor(desired, engines.volumes(), report));
         StepLoop space = loop("volume-space", new VolumeSpaceMonitor(desired, engines.volumes()));
         volumes.onChange(() -> {
@@ -348,9 +346,30 @@ public final class GuestComponent implements AgentProduct {
         context.images().onSettled(this::wake);
 
         reconcilers.forEach(StepLoop::start);
-        Stream.of(filter, loop("gauge", sampler), loop("disks", disks), pools, space, standby)
+        Stream.of(
+                        filter,
+                        loop("gauge", sampler),
+                        loop("memory-pool", engines.docker().memoryPool()),
+                        loop("disks", disks),
+                        pools,
+                        space,
+                        standby)
                 .forEach(StepLoop::start);
         startLogs();
+    }
+
+    private VolumeReconciler volumeReconciler(BooleanSupplier connected) {
+        return new VolumeReconciler(
+                desired,
+                engines.volumes(),
+                replicator,
+                context.clusterTime()::millis,
+                new RecentStart(context.clock().millis(), context.clock().nanos()),
+                context.images().fetcher(NodeImageStore.User.VOLUMES),
+                report,
+                new AssignmentHistory(memory("volumes")),
+                new UnassignedGrace(connected),
+                context.tasks()::executeHeavy);
     }
 
     private void startLogs() {

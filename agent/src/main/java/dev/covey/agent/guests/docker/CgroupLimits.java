@@ -14,7 +14,8 @@ import java.util.Optional;
  *
  * @param groups belongs to this container, and is used by one thread at a time
  * @param container the engine's id
- * @param cpuMillis thousandths of a processor
+ * @param cpuMillis thousandths of a processor; 0 for no limit
+ * @param memoryBytes 0 for no limit
  */
 record CgroupLimits(
         ControlGroups groups,
@@ -51,7 +52,7 @@ record CgroupLimits(
     @Override
     public void apply() throws IOException {
         boolean shrinks = groups.limits(container)
-                .filter(actual -> actual.memoryBytes() > memoryBytes)
+                .filter(actual -> isLower(memoryBytes, actual.memoryBytes()))
                 .isPresent();
         if (shrinks && groups.unreclaimableBytes(container) > memoryBytes) {
             throw new IOException("It uses more memory than its limit, which would kill it.");
@@ -64,9 +65,9 @@ record CgroupLimits(
                     "set-property",
                     "--runtime",
                     scope.get(),
-                    "MemoryMax=" + memoryBytes,
+                    "MemoryMax=" + (memoryBytes == 0 ? "infinity" : memoryBytes),
                     "TasksMax=" + processes,
-                    "CPUQuota=" + cpuMillis / 10 + "." + cpuMillis % 10 + "%");
+                    "CPUQuota=" + (cpuMillis == 0 ? "" : cpuMillis / 10 + "." + cpuMillis % 10 + "%"));
         }
         groups.limit(container, cpuMillis, memoryBytes);
         if (hasOtherProcessLimit()) {
@@ -77,5 +78,10 @@ record CgroupLimits(
     @Override
     public String remedy() {
         return "Give it more with 'covey instance update --memory', or run 'covey instance restart'.";
+    }
+
+    /** Compares two limits, of which 0 stands for none. */
+    static boolean isLower(long limit, long other) {
+        return limit != 0 && (other == 0 || limit < other);
     }
 }

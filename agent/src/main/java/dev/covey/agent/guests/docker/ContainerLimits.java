@@ -14,6 +14,8 @@ final class ContainerLimits {
     static ObjectNode of(InstanceItem instance) {
         ObjectNode host = Json.object()
                 .put("Memory", instance.getMemoryBytes())
+                .put("MemoryReservation", instance.getMemoryReservationBytes())
+                .put("OomScoreAdj", MemoryPool.USUAL_SCORE)
                 .put("NanoCpus", instance.getCpuMillis() * 1_000_000L)
                 .put("PidsLimit", processes(instance));
         // Docker keeps the previous file as well. Podman has only one, and starts it anew.

@@ -22,6 +22,7 @@ import tools.jackson.databind.JsonNode;
 /** Calls the local Podman or Docker, with a connection for each request, and translates its errors. Thread-safe. */
 final class DockerConnection {
 
+    private static final int STOPPED_WITHIN_SECONDS = 10;
     private static final int LIST_ATTEMPTS = 5;
 
     private static final Pattern LOADED = Pattern.compile("Loaded image(?:\\(s\\)|s)?(?: ID)?: *(\\S+)");
@@ -252,6 +253,22 @@ final class DockerConnection {
             tag(loaded, repository, tag);
         }
         removeImage(unsynced);
+    }
+
+    /** Stops a container, and kills it after a time; 0 for the usual one. */
+    void stop(String instance, int timeoutSeconds) throws IOException {
+        int seconds = timeoutSeconds > 0 ? timeoutSeconds : STOPPED_WITHIN_SECONDS;
+        try {
+            container("POST", instance, "/stop")
+                    .query("t", seconds)
+                    .timeout(EngineRequest.TIMEOUT.plusSeconds(seconds))
+                    .send();
+        } catch (EngineRequest.Refused e) {
+            e.rethrowUnless(304); // already stopped
+        }
+        if (inspect(instance).at("/State/Running").asBoolean(true)) {
+            throw new IOException("the engine has left it running");
+        }
     }
 
     /** Makes the engine's images and containers survive a power cut, if this process can open their directory. */

@@ -10,12 +10,13 @@ import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.network.PublishedPorts;
 import dev.covey.agent.guests.volumes.VolumeMounts;
 import dev.covey.agent.guests.volumes.VolumeStore;
+import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.host.ContainerIds;
+import dev.covey.agent.platform.host.ControlGroups;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.hoststate.ResourceKeeper;
 import dev.covey.model.guests.archive.ImageArchive;
-import dev.covey.model.json.Json;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -34,7 +35,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -52,12 +52,10 @@ public final class DockerEngine implements InstanceEngine {
     /** The label that names the node that owns a container or network. */
     static final String NODE = "covey.node";
 
-    private static final String INSTANCE = "covey.instance";
+    static final String INSTANCE = "covey.instance";
 
     /** Several nodes may run on one machine: each has images of its own. */
     private static final String REPOSITORY = "localhost/covey-";
-
-    private static final int STOPPED_WITHIN_SECONDS = 10;
 
     private final String node;
     private final DockerConnection access;
@@ -79,6 +77,7 @@ public final class DockerEngine implements InstanceEngine {
     private final ContainerPauses pauses;
     private final EngineChoice choice;
     private final RunningSizes sizes;
+    private final MemoryPool memory;
     private final OwnDisks disks;
     private final EngineNetworking networking;
     private final ResourceKeeper networkKeeper;
@@ -123,7 +122,11 @@ public final class DockerEngine implements InstanceEngine {
         String repository = REPOSITORY + node;
         this.programs = host.programs();
         this.mounts = new ContainerMounts(
-                storage.mounts(), declared, new SecretMounts(storage.directory()), new FileArchives(storage, programs));
+                storage.mounts(),
+                declared,
+                new SecretMounts(storage.directory()),
+                new FileArchives(storage, programs),
+                new HostFolderMounts(programs));
         this.networks = new DockerNetworks(node, files, programs);
         this.choice = new EngineChoice(
                 node,
@@ -134,7 +137,8 @@ public final class DockerEngine implements InstanceEngine {
         this.access = new DockerConnection(choice, clock);
         this.logs = new LogCollector(logs, access, applied);
         this.disks = new OwnDisks(node, storage.directory());
-        this.sizes = new RunningSizes(access, storage, host);
+        this.memory = new MemoryPool(node, new ControlGroups(RunningSizes.CGROUPS), Path.of("/proc"));
+        this.sizes = new RunningSizes(access, storage, host, memory);
         this.networking = new EngineNetworking(node, access, programs);
         this.networkKeeper = host.keeper();
         this.staleForwards = new StaleForwards(node, access, programs, () -> starting.get() > 0);
@@ -293,6 +297,16 @@ public final class DockerEngine implements InstanceEngine {
         return applied.newerThan(assigned);
     }
 
+    /** Returns what shares the memory among the containers. Its steps are up to the caller. */
+    public MemoryPool memoryPool() {
+        return memory;
+    }
+
+    /** Returns the tasks that find and take over what runs under Compose on this machine. */
+    public ComposeTasks composeTasks(DesiredState desired) {
+        return new ComposeTasks(choice::all, desired, storage, clock);
+    }
+
     /** Returns what copies the containers' output. Its steps are up to the caller. */
     public LogCollector logCollector() {
         return logs;
@@ -340,25 +354,15 @@ public final class DockerEngine implements InstanceEngine {
     /** Creates the container's network if it is missing, which two threads must not try at once. */
     private synchronized ObjectNode settings(DockerConnection docker, InstanceItem instance, String image)
             throws IOException {
-        ObjectNode container = Json.object().put("Image", image);
-        container.putObject("Labels").put(NODE, node).put(INSTANCE, instance.getId());
-        container.putObject("Volumes");
-        instance.getEnvironmentList().forEach(container.putArray("Env")::add);
-        ObjectNode host = ContainerLimits.of(instance);
-        container.set("HostConfig", host);
-        DockerNetworks.publish(instance, container);
-        ArrayNode binds = host.putArray("Binds");
-        if (instance.hasNetwork()) {
-            networks.attach(docker, instance.getNetwork(), container);
-        } else {
-            networks.attachAlone(docker, instance, container);
+        ObjectNode container = new ContainerSettings(node, networks, mounts, users).of(docker, instance, image);
+        ObjectNode host = container.withObjectProperty("HostConfig");
+        if (choice.isSystemEngine()) {
+            memory.configure(docker, programs, host);
         }
-        mounts.binds(instance).forEach(binds::add);
-        users.configure(docker, container);
         if (loadProfile(docker)) {
             host.withArrayProperty("SecurityOpt").add("apparmor=" + AppArmorProfile.NAME);
         }
-        new InstanceBootstrapFiles(instance).setCommand(docker, image, container);
+
         return container;
     }
 
@@ -485,14 +489,18 @@ public final class DockerEngine implements InstanceEngine {
                     storage.mounts()
                             .whileMapped(instance.getVolumesList(), () -> users.start(docker, instance.getId()));
                 } else {
+                    EngineRequest start = docker.container("POST", instance.getId(), "/start");
                     storage.mounts()
                             .whileMounted(
                                     instance.getVolumesList(),
-                                    docker.container("POST", instance.getId(), "/start")::send);
+                                    () -> mounts.folders().whileMounted(created, start::send));
                 }
-                if (DeclaredVolumes.hasNeverRun(docker.inspect(instance.getId()))) {
+                JsonNode started = docker.inspect(instance.getId());
+                if (DeclaredVolumes.hasNeverRun(started)) {
                     throw new IOException("the engine has not started it");
                 }
+                memory.watch(started.path("Id").asString(""), instance);
+                var _ = memory.step(clock.nanos());
                 networks.pinMacAddresses(docker, instance.getId());
                 PublishedPorts.resetUdpFlows(programs, instance.getPortsList());
             } catch (EngineRequest.Refused e) {
@@ -526,18 +534,7 @@ public final class DockerEngine implements InstanceEngine {
     @Override
     public void stop(String instance, int timeoutSeconds) throws InstanceException {
         access.call("to stop the container", docker -> {
-            int seconds = timeoutSeconds > 0 ? timeoutSeconds : STOPPED_WITHIN_SECONDS;
-            try {
-                docker.container("POST", instance, "/stop")
-                        .query("t", seconds)
-                        .timeout(EngineRequest.TIMEOUT.plusSeconds(seconds))
-                        .send();
-            } catch (EngineRequest.Refused e) {
-                e.rethrowUnless(304); // already stopped
-            }
-            if (docker.inspect(instance).at("/State/Running").asBoolean(true)) {
-                throw new IOException("the engine has left it running");
-            }
+            docker.stop(instance, timeoutSeconds);
             return null;
         });
     }

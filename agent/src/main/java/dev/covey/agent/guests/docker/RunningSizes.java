@@ -19,14 +19,12 @@ import org.slf4j.LoggerFactory;
 /** Changes the processors, memory and volume sizes of running containers, and keeps their limits. Thread-safe. */
 final class RunningSizes {
     private static final Logger LOG = LoggerFactory.getLogger(RunningSizes.class);
-    private static final Path CGROUPS = Path.of("/sys/fs/cgroup");
-
-    /** The kernel shows a missing limit as a number close to the largest. */
-    private static final long UNLIMITED_BYTES = 1L << 60;
+    static final Path CGROUPS = Path.of("/sys/fs/cgroup");
 
     private final DockerConnection access;
     private final DockerEngine.Storage storage;
     private final HostState host;
+    private final MemoryPool pool;
     private final Map<String, Running> running = new ConcurrentHashMap<>();
 
     /**
@@ -36,7 +34,8 @@ final class RunningSizes {
      */
     private record Running(String container, ControlGroups groups, ResourceKeeper keeper, InstanceItem sizes) {}
 
-    RunningSizes(DockerConnection access, DockerEngine.Storage storage, HostState host) {
+    RunningSizes(DockerConnection access, DockerEngine.Storage storage, HostState host, MemoryPool pool) {
+        this.pool = pool;
         this.access = access;
         this.storage = storage;
         this.host = host;
@@ -55,11 +54,15 @@ final class RunningSizes {
             now = adopt(created);
             running.put(assigned.getId(), now);
         }
+        pool.watch(now.container(), assigned);
         InstanceItem current = now.sizes();
         // Less memory could make the kernel kill it.
         InstanceItem wanted = current.toBuilder()
                 .setCpuMillis(assigned.getCpuMillis())
-                .setMemoryBytes(Math.max(current.getMemoryBytes(), assigned.getMemoryBytes()))
+                .setMemoryBytes(
+                        CgroupLimits.isLower(assigned.getMemoryBytes(), current.getMemoryBytes())
+                                ? current.getMemoryBytes()
+                                : assigned.getMemoryBytes())
                 .build();
         InstanceItem.Builder next = (wanted.equals(current) || limit(now, wanted) ? wanted : current).toBuilder();
         next.clearVolumes();
@@ -85,16 +88,14 @@ final class RunningSizes {
         ControlGroups groups = new ControlGroups(CGROUPS);
         long memory = groups.limits(container)
                 .map(ControlGroups.Limits::memoryBytes)
-                .filter(actual -> actual > created.getMemoryBytes() && actual < UNLIMITED_BYTES)
+                .filter(actual -> actual != 0 && CgroupLimits.isLower(created.getMemoryBytes(), actual))
                 .orElse(created.getMemoryBytes());
         Running adopted = new Running(
                 container,
                 groups,
                 host.keeper(),
                 created.toBuilder().setMemoryBytes(memory).build());
-        if (created.getCpuMillis() > 0 && memory > 0) {
-            adopted.keeper().watch(limits(adopted, adopted.sizes()));
-        }
+        adopted.keeper().watch(limits(adopted, adopted.sizes()));
         return adopted;
     }
 

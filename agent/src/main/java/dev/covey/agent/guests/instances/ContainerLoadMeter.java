@@ -78,7 +78,8 @@ final class ContainerLoadMeter {
 
     private InstanceLoad.Builder load(Counters from, Counters to, double nanos, double stealRatio) {
         double cores = (to.usage().cpuNanos() - from.usage().cpuNanos()) / nanos;
-        double used = Math.clamp(cores * 1000 / instance.getCpuMillis(), 0, 1);
+        // Without a limit, one processor counts as full load. Many servers cannot use more.
+        double used = Math.clamp(instance.getCpuMillis() == 0 ? cores : cores * 1000 / instance.getCpuMillis(), 0, 1);
         double stalled = stalled(from.waited(), to.waited(), nanos);
         // The median ignores a health check that happened to be in the queue.
         int standingQueue = Arrays.stream(queued).sorted().toArray()[(SAMPLES - 1) / 2];

@@ -41,7 +41,9 @@ public record ExitInspector(OomKillLog oomKills, RunRecords runs, LongSupplier c
             return exit(
                     ExitReason.OUT_OF_MEMORY,
                     code,
-                    oom.map(OomKillLog.OomKill::overLimit).orElse(true) && !instance.hasMachine()
+                    oom.map(OomKillLog.OomKill::overLimit).orElse(true)
+                                    && !instance.hasMachine()
+                                    && instance.getMemoryBytes() > 0
                             ? "It ran out of memory and was killed at its limit of %d MiB"
                                     .formatted(instance.getMemoryBytes() >> 20)
                             : "It was killed because its worker ran out of memory");

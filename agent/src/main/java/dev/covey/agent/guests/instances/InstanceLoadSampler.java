@@ -53,7 +53,7 @@ public final class InstanceLoadSampler implements StepLoop.Step {
         Map<String, InstanceItem> running = new HashMap<>();
         containers.forEach((id, container) -> {
             InstanceItem instance = instances.get(id);
-            if (container.running() && instance != null && instance.getCpuMillis() > 0) {
+            if (container.running() && instance != null) {
                 running.put(container.id(), instance);
             }
         });

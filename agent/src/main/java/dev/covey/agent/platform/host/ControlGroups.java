@@ -22,6 +22,9 @@ public final class ControlGroups {
     private static final long QUOTA_PERIOD_NANOS = 100_000_000;
     private static final int MAX_THREADS = 256;
 
+    /** Version 1 shows a missing limit as a number close to the largest. */
+    private static final long UNLIMITED_BYTES = 1L << 60;
+
     private final Path root;
     private final Map<String, Path> groups = new HashMap<>();
 
@@ -94,7 +97,8 @@ public final class ControlGroups {
     /**
      * A container's limits.
      *
-     * @param cpuMillis thousandths of a processor; negative for no limit
+     * @param cpuMillis thousandths of a processor; 0 for no limit
+     * @param memoryBytes 0 for no limit
      */
     public record Limits(long cpuMillis, long memoryBytes) {}
 
@@ -110,9 +114,9 @@ public final class ControlGroups {
         }
         String[] words = cpu.split(" ", 2);
         long quota = words[0].equals("max") ? -1 : Long.parseLong(words[0]);
+        long bytes = memory.equals("max") ? UNLIMITED_BYTES : Long.parseLong(memory);
         return Optional.of(new Limits(
-                quota < 0 ? -1 : quota * 1000 / Long.parseLong(words[1]),
-                memory.equals("max") ? Long.MAX_VALUE : Long.parseLong(memory)));
+                quota < 0 ? 0 : quota * 1000 / Long.parseLong(words[1]), bytes >= UNLIMITED_BYTES ? 0 : bytes));
     }
 
     /** Returns how many processes and threads a running container may have; empty if that cannot be read. */
@@ -145,6 +149,27 @@ public final class ControlGroups {
                 .sum();
     }
 
+    /** Returns the ids of a container's processes, up to a bound. */
+    public List<String> processes(String container) {
+        return Stream.of("cgroup.procs", "container/cgroup.procs")
+                .flatMap(file -> memoryFile(container, file).lines())
+                .limit(MAX_THREADS)
+                .toList();
+    }
+
+    /** Returns the file with the memory limit of the group above a running container's, if that has this name. */
+    public Optional<Path> sharedMemoryLimit(String container, String parent) {
+        try {
+            Path above = group(hierarchy("memory"), container).resolveSibling("");
+            return Stream.of("memory.max", "memory.limit_in_bytes")
+                    .map(above::resolve)
+                    .filter(file -> String.valueOf(above.getFileName()).startsWith(parent) && Files.exists(file))
+                    .findFirst();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
     /** Returns how many of a running container's processes the kernel has killed for lack of memory. */
     public long oomKills(String container) {
         return KernelFiles.numberAfter(
@@ -170,26 +195,30 @@ public final class ControlGroups {
     /**
      * Sets the limits of a running container until its next start, or until systemd writes those of its scope.
      *
-     * @param cpuMillis thousandths of a processor
-     * @param memoryBytes not less than it uses
+     * @param cpuMillis thousandths of a processor; 0 for no limit
+     * @param memoryBytes not less than it uses; 0 for no limit
      */
     public void limit(String container, int cpuMillis, long memoryBytes) throws IOException {
         long periodMicros = QUOTA_PERIOD_NANOS / NANOS_PER_MICRO;
-        String quota = String.valueOf(cpuMillis * periodMicros / 1000);
-        if (Files.exists(root.resolve("cgroup.controllers"))) {
+        boolean unified = Files.exists(root.resolve("cgroup.controllers"));
+        String none = unified ? "max" : "-1";
+        String quota = cpuMillis == 0 ? none : String.valueOf(cpuMillis * periodMicros / 1000);
+        String bytes = memoryBytes == 0 ? none : String.valueOf(memoryBytes);
+        if (unified) {
             for (Path each : withSubgroup(find(root, container))) {
                 Files.writeString(each.resolve("cpu.max"), quota + " " + periodMicros);
-                Files.writeString(each.resolve("memory.max"), String.valueOf(memoryBytes));
+                Files.writeString(each.resolve("memory.max"), bytes);
             }
             return;
         }
         Files.writeString(find(root.resolve("cpu").toRealPath(), container).resolve("cpu.cfs_quota_us"), quota);
         Path memory = find(root.resolve("memory").toRealPath(), container);
         Path withSwap = memory.resolve("memory.memsw.limit_in_bytes");
-        if (Files.exists(withSwap) && number(withSwap) < 2 * memoryBytes) {
-            Files.writeString(withSwap, String.valueOf(2 * memoryBytes)); // as the engines set it
+        if (Files.exists(withSwap) && (memoryBytes == 0 || number(withSwap) < 2 * memoryBytes)) {
+            Files.writeString(
+                    withSwap, memoryBytes == 0 ? none : String.valueOf(2 * memoryBytes)); // as the engines set it
         }
-        Files.writeString(memory.resolve("memory.limit_in_bytes"), String.valueOf(memoryBytes));
+        Files.writeString(memory.resolve("memory.limit_in_bytes"), bytes);
     }
 
     /** Returns the freezer of a running container. */

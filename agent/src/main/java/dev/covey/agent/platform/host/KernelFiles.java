@@ -27,10 +27,10 @@ public final class KernelFiles {
         }
     }
 
-    /** Returns the integer that follows the first occurrence of a label. */
+    /** Returns the integer that follows the first occurrence of a label, and any blanks after it. */
     public static OptionalLong numberAfter(String text, String label) {
         for (int at = text.indexOf(label); at >= 0; at = text.indexOf(label, at + 1)) {
-            int start = at + label.length();
+            int start = afterBlanks(text, at + label.length());
             int end = endOfNumber(text, start);
             if (end > start) {
                 return OptionalLong.of(Long.parseLong(text, start, end, 10));
@@ -47,14 +47,20 @@ public final class KernelFiles {
         long[] numbers = new long[count];
         int at = from;
         for (int i = 0; i < count; i++) {
-            while (text.startsWith(" ", at)) {
-                at++;
-            }
+            at = afterBlanks(text, at);
             int end = endOfNumber(text, at);
             numbers[i] = end > at ? Long.parseLong(text, at, end, 10) : 0;
             at = end;
         }
         return numbers;
+    }
+
+    private static int afterBlanks(String text, int start) {
+        int at = start;
+        while (text.startsWith(" ", at) || text.startsWith("\t", at)) {
+            at++;
+        }
+        return at;
     }
 
     private static int endOfNumber(String text, int start) {

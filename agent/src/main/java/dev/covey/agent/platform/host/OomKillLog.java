@@ -24,7 +24,9 @@ public final class OomKillLog {
 
     /** See dump_oom_victim in mm/oom_kill.c. The groups' names contain the container's id. */
     private static final Pattern KILL =
-            Pattern.compile("^[0-7],[^;]*;oom-kill:constraint=(\\w+),.*?,task_memcg=[^,]*([0-9a-f]{64})");
+            Pattern.compile("^[0-7],[^;]*;oom-kill:constraint=\\w+,.*?,task_memcg=[^,]*([0-9a-f]{64})");
+
+    private static final Pattern FULL_GROUP = Pattern.compile(",oom_memcg=([^,]*)");
 
     /** An older kill hit only one of the container's processes, and is not why it has ended. */
     private static final Duration MAX_AGE = Duration.ofSeconds(15);
@@ -37,7 +39,7 @@ public final class OomKillLog {
     /**
      * One kill.
      *
-     * @param overLimit whether a control group had reached its limit, rather than the machine
+     * @param overLimit whether its own control group had reached its limit, rather than one above it or the machine
      * @param readAt when this agent read it, in monotonic nanoseconds
      */
     public record OomKill(boolean overLimit, long readAt) {}
@@ -73,7 +75,7 @@ public final class OomKillLog {
         Matcher kill = KILL.matcher(record);
         if (kill.find()) {
             kills.values().removeIf(old -> !isRecent(old));
-            kills.put(kill.group(2), new OomKill(kill.group(1).equals("CONSTRAINT_MEMCG"), clock.nanos()));
+            kills.put(kill.group(1), new OomKill(isOverLimit(record, kill), clock.nanos()));
         }
     }
 
@@ -84,5 +86,10 @@ public final class OomKillLog {
 
     private boolean isRecent(OomKill kill) {
         return clock.since(kill.readAt()).compareTo(MAX_AGE) < 0;
+    }
+
+    private static boolean isOverLimit(String record, Matcher kill) {
+        Matcher full = FULL_GROUP.matcher(record);
+        return full.find() && full.group(1).contains(kill.group(1));
     }
 }

@@ -28,7 +28,7 @@ final class InstanceExitCauseTest extends ReconcilerFixture {
     void anExitIsReportedWithItsReasonAndStaysAfterTheRestart() {
         String id = "c".repeat(64);
         String kill =
-                "6,9,8,-;oom-kill:constraint=CONSTRAINT_%s,nodemask=(null),cpuset=x,mems_allowed=0,task_memcg=/libpod_parent/libpod-%s,task=sh,pid=7,uid=0";
+                "6,9,8,-;oom-kill:constraint=CONSTRAINT_%1$s,nodemask=(null),cpuset=x,mems_allowed=0,%3$s,task_memcg=/covey1/libpod-%2$s,task=sh,pid=7,uid=0";
         InstanceEngine.Container killed = new InstanceEngine.Container(id, false, 137);
         Item.Builder item = item(true).toBuilder();
         item.getInstanceBuilder().setMemoryBytes(64 << 20);
@@ -38,12 +38,14 @@ final class InstanceExitCauseTest extends ReconcilerFixture {
         assertThat(report.current().getItems(0).hasExit()).isFalse();
 
         assertThat(end(new InstanceEngine.Container(id, false, 7))).isEqualTo("EXITED: It exited (exit code 7).");
-        oomKills.add(kill.formatted("MEMCG", id));
+        oomKills.add(kill.formatted("MEMCG", id, "oom_memcg=/covey1/libpod-" + id));
         assertThat(end(killed)).startsWith("OUT_OF_MEMORY").endsWith("limit of 64 MiB (exit code 137).");
         assertThat(end(killed)).isEqualTo("SIGNAL: It was killed by SIGKILL (exit code 137).");
-        oomKills.add(kill.formatted("NONE", id));
+        oomKills.add(kill.formatted("MEMCG", id, "oom_memcg=/covey1"));
         assertThat(end(killed)).contains("its worker ran out of memory");
-        oomKills.add(kill.formatted("MEMCG", id));
+        oomKills.add(kill.formatted("NONE", id, "global_oom"));
+        assertThat(end(killed)).contains("its worker ran out of memory");
+        oomKills.add(kill.formatted("MEMCG", id, "oom_memcg=/covey1/libpod-" + id));
         clock.advance(Duration.ofMinutes(1));
         assertThat(end(killed)).as("it had survived that kill").startsWith("SIGNAL");
     }

@@ -229,7 +229,7 @@ final class Debian13Test {
                 "the resize",
                 () -> assertThat(lab.exec("web", limits).output()).isEqualTo("419430400\n80000 100000\n"));
 
-        assertThat(lab.show("systemctl daemon-reload; cat /sys/fs/cgroup/machine.slice/libpod-*/memory.max"))
+        assertThat(lab.show("systemctl daemon-reload; cat /sys/fs/cgroup/covey*.slice/libpod-*/memory.max"))
                 .contains("419430400")
                 .doesNotContain("268435456");
 

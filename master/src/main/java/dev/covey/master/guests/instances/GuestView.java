@@ -25,6 +25,7 @@ import java.util.Optional;
  * The size, hardware and volumes of an instance on a worker, as the API returns them.
  *
  * @param vm Whether it is a virtual machine.
+ * @param cpuMillis Its processors; 0: no limit. The same holds for memory.
  * @param diskBytes The size of a virtual machine's root disk, or what a container may write; 0: no limit.
  * @param shutdownSeconds How long it may take to shut down; 0: the default.
  * @param machine Absent for containers and for members of elastic clusters.
@@ -40,6 +41,7 @@ public record GuestView(
         int cpuMillis,
         long memoryBytes,
         long diskBytes,
+        long memoryReservationBytes,
         InstanceOptions.RestartPolicy restartPolicy,
         int shutdownSeconds,
         int bootOrder,
@@ -147,6 +149,7 @@ public record GuestView(
                 size.map(FlavorSpec::cpuMillis).orElse(0),
                 size.map(FlavorSpec::memoryBytes).orElse(0L),
                 disk,
+                size.map(FlavorSpec::memoryReservationBytes).orElse(0L),
                 options.restart(),
                 options.shutdownSeconds(),
                 options.bootOrder(),

@@ -38,7 +38,6 @@ import java.util.Optional;
 record InstanceEditor(Resources resources, Key key, InstanceSettings settings, StoreSealer seals) {
 
     private static final long GIBIBYTE = 1L << 30;
-    private static final long MIN_MACHINE_MEMORY = 64L << 20;
 
     /** A worker waits five minutes for any answer of its container engine. */
     private static final int MAX_CONTAINER_SHUTDOWN_SECONDS = 240;
@@ -56,7 +55,7 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                 .filter(yes -> yes)
                 .map(_ -> new MachineSettings(MachineSettings.Firmware.BIOS, commonCpuModel(resources), List.of()));
         var options = new InstanceOptions(
-                Optional.of(machine ? MACHINE_SIZE : FlavorSpec.CONTAINER_DEFAULT),
+                Optional.of(machine ? MACHINE_SIZE : InstanceShape.usualContainerSize(resources)),
                 usualRestartPolicy(machine),
                 0,
                 0,
@@ -68,7 +67,8 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                 false,
                 false,
                 List.of(),
-                "");
+                "",
+                List.of());
         return new WorkerInstanceSpec(
                 image,
                 "",
@@ -114,7 +114,8 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
         Optional<Resource<FlavorSpec, NoStatus>> flavor =
                 changes.flavor().map(name -> resources.find(GuestKinds.FLAVOR, name));
         FlavorSpec base = flavor.map(Resource::spec).orElseGet(() -> InstanceShape.size(resources, old));
-        FlavorSpec size = base.overridden(changes.cpuMillis(), changes.memoryBytes(), changes.diskBytes());
+        FlavorSpec size = base.overridden(
+                changes.cpuMillis(), changes.memoryBytes(), changes.diskBytes(), changes.memoryReservationBytes());
         String flavorId = size.equals(base) ? flavor.map(Resource::id).orElse(old.flavor()) : "";
         var next = new WorkerInstanceSpec(
                 settings.image().equals(old.image()) ? old.image() : image(old, settings.image()),
@@ -134,10 +135,7 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
             FeatureLevel.of(resources.view()).require(3, "Giving a protected container volumes for its data");
         }
         if (next.options().machine().isPresent()) {
-            FieldChecks.require(
-                    size.memoryBytes() >= MIN_MACHINE_MEMORY,
-                    "memoryBytes",
-                    "must be at least 64 MiB for a virtual machine.");
+            InstanceShape.checkForMachine(size);
             checkDevices(next, next.options().machine().get());
         }
         FieldChecks.require(
@@ -231,7 +229,8 @@ record InstanceEditor(Resources resources, Key key, InstanceSettings settings, S
                 settings.disposableDisk(),
                 settings.protect(),
                 old.files(),
-                old.root());
+                old.root(),
+                old.hostFolders());
     }
 
     private static InstanceOptions.RestartPolicy usualRestartPolicy(boolean machine) {

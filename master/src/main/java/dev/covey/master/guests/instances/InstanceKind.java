@@ -120,8 +120,7 @@ public final class InstanceKind {
                         Column.of("State", "status.state"),
                         Column.of("Worker", "status.nodeName"),
                         Column.of("Image", "imageName"),
-                        Column.of("Size", "flavorName")
-                                .orElse("{guest.cpuMillis:cores} CPU, {guest.memoryBytes:capacity}"),
+                        Column.of("Size", "flavorName").orElse("{guest:size}"),
                         Column.of("Address", "status.applied.addresses").orElse("{address}"),
                         Column.of("Ports", "ports", "[{address}:]{outside}:{inside}/{protocol}"),
                         Column.of("Last exit", "status.lastExit", "{reason}[ ({code})]"),
@@ -130,10 +129,7 @@ public final class InstanceKind {
                                 .detail(),
                         Column.of("After restart", "status.applied.afterRestart")
                                 .detail(),
-                        Column.of(
-                                        "Resources",
-                                        "guest",
-                                        "{cpuMillis:cores} CPU, {memoryBytes:capacity} memory[, {diskBytes:capacity} disk]")
+                        Column.text("Resources", "{guest:size}[, {guest.diskBytes:capacity} disk]")
                                 .detail(),
                         Column.of("Volumes", "guest.volumes", "{name}[ at {path}][ ({bytes:capacity})]")
                                 .detail(),

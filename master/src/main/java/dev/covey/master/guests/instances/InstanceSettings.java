@@ -75,6 +75,7 @@ public record InstanceSettings(
      * @param cpuMillis The number of processors.
      * @param memoryBytes Memory limit.
      * @param diskBytes The size of a virtual machine's root disk, or what a container may write.
+     * @param memoryReservationBytes The memory that its worker keeps for a container; 0 for its limit, or else 64 MiB.
      */
     public record InstanceSize(
             @Setting(writeOnly = true, label = "FLAVOR") Optional<String> flavor,
@@ -83,14 +84,15 @@ public record InstanceSettings(
                     writeOnly = true,
                     option = "--cpu",
                     format = ValueFormat.CORES,
-                    optionHelp = "Such as 2; for a container also 0.5. Defaults to 1.")
+                    optionHelp =
+                            "Such as 2; for a container also 0.5. Defaults to 1 for a virtual machine, else to 0 for no limit.")
             Optional<Integer> cpuMillis,
 
             @Setting(
                     writeOnly = true,
                     option = "--memory",
                     format = ValueFormat.CAPACITY,
-                    optionHelp = "Defaults to 1G for a virtual machine, else 512M.")
+                    optionHelp = "Defaults to 1G for a virtual machine, else to 0 for no limit.")
             Optional<Long> memoryBytes,
 
             @Setting(
@@ -98,7 +100,10 @@ public record InstanceSettings(
                     option = "--disk",
                     format = ValueFormat.CAPACITY,
                     optionHelp = "A root disk defaults to 10G.")
-            Optional<Long> diskBytes) {}
+            Optional<Long> diskBytes,
+
+            @Setting(writeOnly = true, option = "--memory-reservation", format = ValueFormat.CAPACITY)
+            Optional<Long> memoryReservationBytes) {}
     /**
      * When an instance starts, and how it stops.
      *
@@ -279,7 +284,8 @@ public record InstanceSettings(
 
         return new InstanceSettings(
                 spec.image(),
-                new InstanceSize(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()),
+                new InstanceSize(
+                        Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()),
                 spec.wantsToRun(),
                 LaunchInput.of(spec),
                 spec.ports(),

@@ -15,7 +15,7 @@ public final class CandidateNode {
     /** CPU overcommit factor. Memory and disk are not overcommitted. */
     private static final int CPU_OVERCOMMIT = 4;
 
-    /** Most containers have the default limit of one processor and hardly use it, so more of them may share one. */
+    /** Most containers hardly use their processors, so more of them may share one. */
     private static final int CONTAINER_CPU_OVERCOMMIT = 16;
 
     /** Reserved for the operating system and Covey. */

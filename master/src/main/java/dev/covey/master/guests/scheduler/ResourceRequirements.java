@@ -79,8 +79,8 @@ public record ResourceRequirements(
     /** Returns the requirements of a flavor, without placement constraints. */
     public static ResourceRequirements of(FlavorSpec flavor) {
         return new ResourceRequirements(
-                flavor.cpuMillis(),
-                flavor.memoryBytes(),
+                flavor.reservedCpuMillis(),
+                flavor.reservedMemoryBytes(),
                 flavor.diskBytes(),
                 Set.of(),
                 false,
@@ -93,8 +93,8 @@ public record ResourceRequirements(
     static ResourceRequirements of(
             WorkerInstanceSpec instance, FlavorSpec flavor, long diskBytes, HostRequirements host) {
         return new ResourceRequirements(
-                flavor.cpuMillis(),
-                flavor.memoryBytes(),
+                flavor.reservedCpuMillis(),
+                flavor.reservedMemoryBytes(),
                 diskBytes,
                 instance.allPorts().stream().map(PublishedPort::onWorker).collect(Collectors.toUnmodifiableSet()),
                 instance.kind() == InstanceClass.SINGLETON,

@@ -54,6 +54,9 @@ public final class FeatureGuard {
 
     private static void checkFields(StoreView view, String name, Record record) {
         require(view, record.getClass(), name);
+        if (record instanceof SinceLevel.ByValue values && values.neededLevel() > 0) {
+            FeatureLevel.of(view).require(values.neededLevel(), "This value of " + name);
+        }
 
         for (RecordComponent field : record.getClass().getRecordComponents()) {
             Object value = valueOf(field, record);

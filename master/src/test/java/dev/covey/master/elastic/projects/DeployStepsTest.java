@@ -241,8 +241,8 @@ final class DeployStepsTest {
         String yaml = "services: {web: {image: a, labels: [a=b], environment: [PASSWORD]}}";
 
         assertThat(succeeded(paste("plan", yaml)).toString())
-                .contains("shop-web", "environment.PASSWORD", "is ignored", "512 MiB")
-                .doesNotContain("hush");
+                .contains("shop-web", "environment.PASSWORD", "is ignored")
+                .doesNotContain("hush", "512 MiB");
         assertThat(cluster.revisions().keySet()).noneMatch(row -> row.startsWith(Key.specPrefix(ElasticKinds.PROJECT)));
         Answer started = paste("deploy", yaml);
         cluster.carryOut(started);

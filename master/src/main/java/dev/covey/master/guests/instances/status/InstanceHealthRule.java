@@ -14,6 +14,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.HealthCondition.Impact;
+import dev.covey.model.guests.FlavorSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.InstanceSpec;
 import dev.covey.model.guests.InstanceStatus;
@@ -174,10 +175,7 @@ public final class InstanceHealthRule {
                         case OUT_OF_MEMORY ->
                             OUT_OF_MEMORY
                                     .on(subject, "A process of %s was killed for lack of memory.".formatted(about))
-                                    .because("The instance has a limit of %d MiB."
-                                            .formatted(InstanceShape.size(context.resources(), instance.spec())
-                                                            .memoryBytes()
-                                                    >> 20))
+                                    .because(memoryLimit(InstanceShape.size(context.resources(), instance.spec())))
                                     .withRemedy("Give it more memory, or let it use less.");
                         case BLOCKED_ON_DISK ->
                             HUNG.on(subject, "A process of %s hangs.".formatted(about))
@@ -192,5 +190,11 @@ public final class InstanceHealthRule {
                     return Stream.of(finding.withExpectation(migrates ? Expectation.INTERRUPTION : Expectation.NONE)
                             .explainedBy(surroundings(instance)));
                 });
+    }
+
+    private static String memoryLimit(FlavorSpec size) {
+        return size.memoryBytes() == 0
+                ? "Its worker had no memory left, and the instance was furthest above its reservation."
+                : "The instance has a limit of %d MiB.".formatted(size.memoryBytes() >> 20);
     }
 }
