@@ -16,6 +16,7 @@ export function node(name: string, fields: Partial<Node> = {}): Node {
     name,
     roles: ["worker"],
     purposes: ["vpn", "instances", "balancer"],
+    hostFolders: [],
     zone: "z",
     links: [{ number: 0, address: "192.0.2.1", priority: 1, local: null, ipv6: null }],
     publicAddress: "192.0.2.1",

@@ -1,7 +1,7 @@
 import { apiPath } from "~/platform/api/paths";
 import type { Node } from "~/platform/api/types/cluster";
 import { FieldRow } from "~/platform/ui/Field";
-import { DATA_LIMIT, SPAN, THOUSANDTHS } from "~/platform/forms/codecs";
+import { DATA_LIMIT, LINES, SPAN, THOUSANDTHS } from "~/platform/forms/codecs";
 import { FormDialog } from "~/platform/forms/FormDialog";
 import { PurposeField } from "./PurposeField";
 import { useEdit } from "~/platform/forms/useEdit";
@@ -60,6 +60,17 @@ export default function EditNode({ item, onClose }: { item: Node; onClose(): voi
         </FieldRow>
       )}
       {item.roles.includes("worker") ? <PurposeField /> : null}
+      {item.roles.includes("worker") ? (
+        <form.Area
+          name="hostFolders"
+          label="Host folders"
+          as={LINES}
+          hint="Folders of this server that services may mount, one on each line. Their data is not protected."
+          placeholder="/mnt/media"
+          optional
+          mono
+        />
+      ) : null}
       {item.roles.includes("master") ? null : (
         <form.Text
           name="standInSeconds"

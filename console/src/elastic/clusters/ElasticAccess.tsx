@@ -1,17 +1,17 @@
+import { sizeOf } from "~/guests/instances/guest";
 import { FactCard } from "~/platform/kinds/KindPage";
 import { CopyLine } from "~/platform/ui/Copy";
 import { Fact } from "~/platform/ui/Facts";
 import { hostPort } from "~/platform/ui/hostPort";
 import { State } from "~/platform/ui/State";
 import { tableStyles as t } from "~/platform/ui/Table";
-import { binary } from "~/platform/util/bytes";
 import { exact } from "~/platform/util/time";
 import { type ElasticCluster, namesOf } from "./elastic";
 
 /** Shows what an elastic cluster runs and how to reach it. */
 export function ElasticAccess({ cluster }: { cluster: ElasticCluster }) {
   const { elastic } = cluster;
-  const { balancers, bastion, instances, stack } = elastic;
+  const { balancers, bastion, instances, stack, cpuMillis, memoryBytes } = elastic;
   const inside = instances.find(({ address }) => address !== "")?.address;
   const worker = instances[0]?.nodeAddress;
   const names = namesOf(elastic);
@@ -72,11 +72,17 @@ export function ElasticAccess({ cluster }: { cluster: ElasticCluster }) {
           {readOnly ? ", read-only" : ""}
         </Fact>
       ))}
-      <Fact name="Image">{elastic.imageName}</Fact>
-      {elastic.cpuMillis && elastic.memoryBytes ? (
-        <Fact name="Size">
-          {elastic.cpuMillis / 1000} CPU, {binary(elastic.memoryBytes)}
+      {elastic.hostFolders.map((folder) => (
+        <Fact key={folder} name="Host folder">
+          <code>{folder}</code>
+          <div>
+            This data is not protected, and is in no backup. The service stays on its worker.
+          </div>
         </Fact>
+      ))}
+      <Fact name="Image">{elastic.imageName}</Fact>
+      {typeof cpuMillis === "number" && typeof memoryBytes === "number" ? (
+        <Fact name="Size">{sizeOf({ cpuMillis, memoryBytes })}</Fact>
       ) : (
         <Fact name="Flavor">{elastic.flavorName}</Fact>
       )}

@@ -116,6 +116,7 @@ export const WHOLE = numeric((text) => (/^\d+$/.test(text) ? Number(text) : unde
 });
 export const COUNT_OR_NONE = zeroAsEmpty(WHOLE);
 export const PORT = numeric(parsePort, String, { inputMode: "numeric", error: PORT_ERROR });
+export const LINES = listOf("\n", /\n/);
 export const THOUSANDTHS = scaled(1000);
 export const DAYS = zeroAsEmpty(scaled(DAY_SECONDS));
 export const PERCENT = numeric(

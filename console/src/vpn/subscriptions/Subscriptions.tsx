@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { apiPath } from "~/platform/api/paths";
 import type { Cluster } from "~/platform/api/types/cluster";
-import { listOf } from "~/platform/forms/codecs";
+import { LINES } from "~/platform/forms/codecs";
 import { useEdit } from "~/platform/forms/useEdit";
 import { useEditForm, useEnclosingForm } from "~/platform/forms/useForm";
 import { useItems } from "~/platform/live/hooks";
@@ -14,7 +14,6 @@ import { SettingsForm } from "~/cluster/settings/SettingsForm";
 import styles from "~/platform/ui/settings.module.css";
 
 const MAX_LOGO_BYTES = 32 * 1024;
-const LINES = listOf("\n", /\n/);
 const LANGUAGE_NAMES = new Intl.DisplayNames("en", { type: "language" });
 
 /** The settings of what VPN users see on their subscription page and in their apps. */

@@ -6,6 +6,7 @@ import dev.covey.model.elastic.ProjectDefinition.FileDefinition;
 import dev.covey.model.elastic.ProjectDefinition.MountDefinition;
 import dev.covey.model.elastic.ProjectDefinition.VolumeDefinition;
 import dev.covey.model.guests.SecretSpec;
+import dev.covey.model.guests.storage.HostFolder;
 import dev.covey.model.json.Json;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,6 +31,9 @@ final class ComposeMounts {
     private static final int MAX_SECRETS = 32;
 
     private static final int MAX_SECRET_BYTES = 48 << 10;
+
+    private static final String ALLOW_FOLDER =
+            " To mount that folder of a worker, an administrator must allow it in the worker's settings (--host-folder).";
 
     /** The forms of an entry of {@code volumes}. */
     enum MountType {
@@ -56,6 +60,7 @@ final class ComposeMounts {
     private final List<MountDefinition> volumes = new ArrayList<>();
     private final Map<String, FileDefinition> files = new LinkedHashMap<>();
     private final List<String> tmpfs = new ArrayList<>();
+    private final List<String> hostFolders = new ArrayList<>();
 
     ComposeMounts(ComposeProject project, String service, ComposeValue definition) {
         this.project = project;
@@ -72,6 +77,10 @@ final class ComposeMounts {
 
     List<FileDefinition> files() {
         return List.copyOf(files.values());
+    }
+
+    List<String> hostFolders() {
+        return hostFolders;
     }
 
     List<String> tmpfs() {
@@ -166,7 +175,7 @@ final class ComposeMounts {
                 || definition.get("external").isTrue();
     }
 
-    private static String nameOf(ComposeValue definition, String otherwise) {
+    static String nameOf(ComposeValue definition, String otherwise) {
         ComposeValue external = definition.get("external");
         return (external.isMapping() ? external : definition).get("name").textOr(otherwise);
     }
@@ -196,6 +205,8 @@ final class ComposeMounts {
         ComposeValue at = entry.at();
         if (path.toString().matches("/etc/(localtime|timezone)")) {
             at.warn("does not mount %s. Set the variable TZ instead.".formatted(path));
+        } else if (project.isHostFolder(entry)) {
+            hostFolders.add(new HostFolder(path.toString(), entry.target(), entry.readOnly()).text());
         } else if (isOfHost(path, project)) {
             at.needsHost("its " + path);
         } else if (project.source().typeOf(path) == PathType.FORBIDDEN) {
@@ -234,8 +245,8 @@ final class ComposeMounts {
 
     private static void refuseOutside(String source, ComposeValue at) {
         at.refuse(
-                "names '%s', outside the project's directory. If the project may have a copy of it, allow that in the command line (--read)."
-                        .formatted(source));
+                "names '%s', outside the project's directory. If the project may have a copy of it, allow that in the command line (--read).%s"
+                        .formatted(source, source.startsWith("/") ? ALLOW_FOLDER : ""));
     }
 
     private VolumeDefinition folderVolume(MountEntry entry, Path path) {
@@ -253,9 +264,11 @@ final class ComposeMounts {
         boolean hasFiles = project.source().typeOf(path) == PathType.DIRECTORY;
         String seed = "";
         if (!project.hasVolume(key)) {
-            at.warn("makes %s a new volume on a worker, which %s."
+            at.warn("makes %s a new volume on a worker, which %s.%s"
                     .formatted(
-                            key, hasFiles ? "starts with a copy of the folder" : "starts without any of your files"));
+                            key,
+                            hasFiles ? "starts with a copy of the folder" : "starts without any of your files",
+                            key.startsWith("/") ? ALLOW_FOLDER : ""));
             seed = hasFiles
                     ? at.attempt(() -> project.source().archive(path, ArchiveUse.SEED))
                             .orElse("")
@@ -272,7 +285,7 @@ final class ComposeMounts {
         ComposeValue at = entry.at();
         if (project.source().typeOf(path) == PathType.MISSING) {
             if (!path.startsWith(project.directory()) && entry.source().startsWith("/")) {
-                at.needsHost("its " + path);
+                at.refuse("needs the host: its %s.%s".formatted(path, ALLOW_FOLDER));
                 return;
             }
             at.warn("mounts an empty folder, because %s does not exist.".formatted(entry.source()));

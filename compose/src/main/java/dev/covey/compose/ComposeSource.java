@@ -70,4 +70,12 @@ public interface ComposeSource {
      * first content.
      */
     boolean hasVolume(String project, String key);
+
+    /**
+     * Returns whether an administrator has allowed a path on a worker, so that a mount of it means that worker's
+     * folder.
+     */
+    default boolean isHostFolder(String project, Path path) {
+        return false;
+    }
 }

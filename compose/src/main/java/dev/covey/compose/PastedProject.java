@@ -7,20 +7,28 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A project that consists of one Compose file and its {@code .env}, as they are pasted into the console.
  *
  * @param variables the text of {@code .env}
  * @param kept the variables of the last deploy. A name without a value in {@code .env} takes its value from them
+ * @param hostFolders whether a path stands for a folder of a worker
  */
-public record PastedProject(String compose, String variables, Map<String, String> kept) implements ComposeSource {
+public record PastedProject(String compose, String variables, Map<String, String> kept, Predicate<Path> hostFolders)
+        implements ComposeSource {
 
     private static final Path FILE = Path.of("/project/compose.yaml");
 
     public PastedProject {
         kept = new HashMap<>(kept);
         kept.keySet().retainAll(ComposeVariables.namesWithoutValue(variables));
+    }
+
+    /** Creates one for a cluster without host folders. */
+    public PastedProject(String compose, String variables, Map<String, String> kept) {
+        this(compose, variables, kept, _ -> false);
     }
 
     /** Translates it into the project with this name. */
@@ -69,6 +77,11 @@ public record PastedProject(String compose, String variables, Map<String, String
     @Override
     public boolean hasVolume(String project, String key) {
         return false;
+    }
+
+    @Override
+    public boolean isHostFolder(String project, Path path) {
+        return hostFolders.test(path);
     }
 
     private static ComposeException noFiles() {

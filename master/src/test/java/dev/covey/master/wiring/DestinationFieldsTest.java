@@ -39,7 +39,9 @@ final class DestinationFieldsTest {
             Map.entry("sourceAddress", "where connections come from"),
             Map.entry(":simulate masquerade", "a simulation starts nothing"),
             Map.entry("oidc:\\w+ origin", "where the browser returns to"),
-            Map.entry("(pools source|backups (second.)?to|workingDirectory)", "a path, a volume group or a bucket"),
+            Map.entry(
+                    "(pools source|backups (second.)?to|workingDirectory|hostFolders)",
+                    "a path, a volume group or a bucket"),
             Map.entry("(links.address|publicAddress)", "a node's own address, at which it must show its certificate"));
 
     private static final String INBOUND = "{'name': 'in', 'node': 'master-1', ";

@@ -6,6 +6,7 @@ import dev.covey.model.Setting;
 import dev.covey.model.SinceLevel;
 import dev.covey.model.guests.storage.DiskBus;
 import dev.covey.model.guests.storage.FileMount;
+import dev.covey.model.guests.storage.HostFolder;
 import dev.covey.model.guests.storage.VolumeMount;
 import java.util.List;
 import java.util.Locale;
@@ -26,6 +27,7 @@ import java.util.Set;
  * @param protect whether Covey keeps all of its volumes replicated
  * @param files what the container of a service or a job gets from archives
  * @param root id of a single container's own files, which a new image replaces; empty for its first ones
+ * @param hostFolders the folders of its worker that the container of a service or a job mounts; see {@link HostFolder}
  */
 @Copyable
 public record InstanceOptions(
@@ -41,7 +43,8 @@ public record InstanceOptions(
         @Setting(byDefault = "false") boolean disposableDisk,
         @Setting(byDefault = "false") boolean protect,
         @Setting(byDefault = "[]") List<FileMount> files,
-        @SinceLevel(3) @Setting(byDefault = "\"\"") String root)
+        @SinceLevel(3) @Setting(byDefault = "\"\"") String root,
+        @SinceLevel(3) @Setting(byDefault = "[]") List<String> hostFolders)
         implements InstanceOptionsBuilder.With {
 
     /** The options of an instance that sets none. */
@@ -58,7 +61,8 @@ public record InstanceOptions(
             false,
             false,
             List.of(),
-            "");
+            "",
+            List.of());
 
     /** The upper bound of the shutdown timeout and the boot delay. */
     public static final int MAX_SECONDS = 3600;
@@ -81,6 +85,7 @@ public record InstanceOptions(
         FieldChecks.range("bootOrder", bootOrder, 0, MAX_BOOT_ORDER);
         FieldChecks.range("bootDelaySeconds", bootDelaySeconds, 0, MAX_SECONDS);
         hostPorts = PublishedPort.checked("hostPorts", hostPorts);
+        hostFolders = HostFolder.checkedMounts(hostFolders);
         files = List.copyOf(files);
         FieldChecks.maxCount("files", files.size(), FileMount.MAX_MOUNTS);
         FieldChecks.require(
@@ -111,6 +116,11 @@ public record InstanceOptions(
                     "can have at most %d disks on the bus %s."
                             .formatted(bus.maxDisks(), bus.name().toLowerCase(Locale.ROOT)));
         }
+    }
+
+    /** Returns the folders of its worker that a container mounts. */
+    public List<HostFolder> mountedFolders() {
+        return hostFolders.stream().map(HostFolder::parse).toList();
     }
 
     /** Returns the worker's bridges that a virtual machine joins. */

@@ -46,6 +46,7 @@ record AppliedSettings(Path directory) {
 
     static {
         FIXED.put("secrets", InstanceItem::getSecretsList);
+        FIXED.put("hostFolders", InstanceItem::getHostFoldersList);
         FIXED.put("files", InstanceItem::getFilesList);
         FIXED.put("process", InstanceItem::getProcess);
         FIXED.put(InstanceEngine.Details.VERSION, InstanceItem::getUpdatedAtMillis);

@@ -10,7 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What a container has mounted besides its own disk. Thread-safe for different instances; methods block. */
-record ContainerMounts(VolumeMounts volumes, DeclaredVolumes declared, SecretMounts secrets, FileArchives archives) {
+record ContainerMounts(
+        VolumeMounts volumes,
+        DeclaredVolumes declared,
+        SecretMounts secrets,
+        FileArchives archives,
+        HostFolderMounts folders) {
 
     /** Prepares the mounts of a container that is about to be created, and returns them as the engine takes them. */
     List<String> binds(InstanceItem instance) throws IOException {
@@ -23,6 +28,7 @@ record ContainerMounts(VolumeMounts volumes, DeclaredVolumes declared, SecretMou
         binds.addAll(declared.binds(instance));
         binds.addAll(secrets.write(instance));
         binds.addAll(archives.binds(instance));
+        binds.addAll(folders.binds(instance));
         return binds;
     }
 

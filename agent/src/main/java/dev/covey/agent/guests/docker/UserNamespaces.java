@@ -2,6 +2,7 @@ package dev.covey.agent.guests.docker;
 
 import dev.covey.agent.platform.host.ContainerIds;
 import dev.covey.agent.platform.host.KernelFiles;
+import dev.covey.wire.v1.InstanceItem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +16,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Gives new containers a user namespace with {@link ContainerIds}, if the worker supports that. Neither an instance's
- * settings nor its image can turn the user namespace off.
+ * Gives new containers a user namespace with {@link ContainerIds}, if the worker supports that. Only a host folder,
+ * which an administrator must allow, turns it off: NFS, FUSE and others cannot map the owners of their files.
  *
  * @param environment the agent's environment variables
  * @param proc the directory /proc
@@ -31,8 +32,8 @@ record UserNamespaces(Map<String, String> environment, Path proc) {
             .formatted(ContainerIds.FIRST, ContainerIds.COUNT);
 
     /** Configures a new container. The label is always set, because an image's own would stand in for it. */
-    void configure(DockerConnection docker, ObjectNode container) throws IOException {
-        boolean mapped = obstacle().isEmpty() && docker.isPodman();
+    void configure(DockerConnection docker, InstanceItem instance, ObjectNode container) throws IOException {
+        boolean mapped = instance.getHostFoldersCount() == 0 && obstacle().isEmpty() && docker.isPodman();
         container.withObjectProperty("Labels").put(LABEL, String.valueOf(mapped));
         if (mapped) {
             container.withObjectProperty("HostConfig").put("UsernsMode", MODE);

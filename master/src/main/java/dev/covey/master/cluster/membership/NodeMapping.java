@@ -62,6 +62,7 @@ public record NodeMapping(NodeWorkloads workloads) implements SettingsMapping<No
                 spec.availability(),
                 spec.standInSeconds().orElse(0),
                 spec.purposes().stream().sorted().toList(),
+                spec.hostFolders(),
                 spec.trafficQuota().orElse(TrafficQuota.NONE),
                 Optional.empty());
     }
@@ -111,6 +112,7 @@ public record NodeMapping(NodeWorkloads workloads) implements SettingsMapping<No
     private static NodeSpec applied(NodeSpec was, NodeSettings settings, SettingsWrite write) {
         NodeSpec spec = was.with()
                 .zone(settings.zone())
+                .hostFolders(settings.hostFolders())
                 .links(NodeInputParser.links(settings.links()))
                 .publicAddress(settings.publicAddress())
                 .availability(settings.availability())

@@ -20,6 +20,8 @@ import java.util.Optional;
  * @param standInSeconds How long a master must be lost, at least 10 seconds, before this worker takes its place; 0 for
  *     never.
  * @param purposes What it may be given as a worker. A purpose that is in use cannot be removed.
+ * @param hostFolders The folders of its machine that services may mount, with everything below them. Every operator can
+ *     then read and write their files as root.
  * @param role Gives a master the worker role or takes it away: master,worker or master. Other changes of role have
  *     operations of their own.
  */
@@ -53,6 +55,9 @@ public record NodeSettings(
                 label = "LIST",
                 optionHelp = "Any of vpn,instances,balancer.")
         List<NodePurpose> purposes,
+
+        @Setting(byDefault = "[]", option = "--host-folder", label = "PATH", itemsHaveCommas = true)
+        List<String> hostFolders,
 
         @FlattenedFields TrafficQuota quota,
 

@@ -23,6 +23,7 @@ import java.util.Optional;
  * A node as the API returns it.
  *
  * @param purposes What it may be given as a worker.
+ * @param hostFolders The folders of its machine that services may mount.
  * @param standInSeconds How long another master must be lost before this worker takes its place; null: never.
  * @param slow Why a ready node is slow; absent if it is not.
  * @param degraded What it needs on its machine and cannot repair, with the remedy; absent if nothing.
@@ -34,6 +35,7 @@ public record NodeView(
         @FlattenedFields ResourceHeader header,
         List<NodeRole> roles,
         List<NodePurpose> purposes,
+        List<String> hostFolders,
         String zone,
         List<NodeLink> links,
         String publicAddress,
@@ -80,6 +82,7 @@ public record NodeView(
                 ResourceHeader.of(resource, context),
                 spec.roles().stream().sorted().toList(),
                 spec.purposes().stream().sorted().toList(),
+                spec.hostFolders(),
                 spec.zone(),
                 spec.links(),
                 spec.publicAddress(),

@@ -51,11 +51,13 @@ import java.util.function.Predicate;
  *
  * @param application Whether it is a service or a job; null for cloud servers and VPN workers.
  * @param login The secret that its image was pulled with, if the cluster names a registry; otherwise empty.
- * @param cpuMillis The processor limit of each instance, unless it has a flavor. The same holds for memory and disk.
+ * @param cpuMillis The processor limit of each instance, unless it has a flavor; 0 for none. The same holds for memory
+ *     and disk.
  * @param version The version that new instances get.
  * @param versions The kept versions, newest first.
  * @param shutdownSeconds How long a drained instance has between SIGTERM and SIGKILL.
  * @param hostPorts The ports that its one instance publishes on its worker.
+ * @param hostFolders The folders of its worker that it mounts. Their data is not protected.
  * @param stateful Whether its one instance keeps its data, and is updated in place.
  * @param project The name of the project that owns it; empty for none.
  * @param runs The latest runs of commands, newest first.
@@ -83,6 +85,7 @@ public record ElasticView(
         Optional<Integer> cpuMillis,
         Optional<Long> memoryBytes,
         Optional<Long> diskBytes,
+        Optional<Long> memoryReservationBytes,
         int version,
         List<VersionView> versions,
         int shutdownSeconds,
@@ -93,6 +96,7 @@ public record ElasticView(
         @FlattenedFields HealthCommand health,
         List<GuestView.MountView> volumes,
         List<PublishedPort> hostPorts,
+        List<String> hostFolders,
         boolean stateful,
         String together,
         boolean protect,
@@ -201,6 +205,7 @@ public record ElasticView(
                 size.map(FlavorSpec::cpuMillis),
                 size.map(FlavorSpec::memoryBytes),
                 size.map(FlavorSpec::diskBytes),
+                size.map(FlavorSpec::memoryReservationBytes),
                 spec.version(),
                 new VersionHistory(context.resources().view(), id)
                         .list().stream()
@@ -214,6 +219,7 @@ public record ElasticView(
                 settings.template().health(),
                 GuestView.MountView.of(spec.member(), context.resources()),
                 spec.hostPorts(),
+                settings.template().hostFolders(),
                 spec.shape().keepsData(),
                 settings.template().together(),
                 settings.template().protect(),

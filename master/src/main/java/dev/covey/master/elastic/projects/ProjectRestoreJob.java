@@ -27,6 +27,7 @@ import dev.covey.model.elastic.ProjectDefinition.VolumeDefinition;
 import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.CopiedGrowth;
+import dev.covey.model.guests.storage.HostFolder;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.json.Json;
 import dev.covey.model.net.SiteAddress;
@@ -34,11 +35,15 @@ import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -244,6 +249,7 @@ public record ProjectRestoreJob(BackupServices services, ProjectDeployJob deploy
                     bundle.definition().services().stream()
                             .map(service -> {
                                 ObjectNode settings = withFreePorts(service);
+                                protectFolders(service, settings);
                                 return service.withDomains(List.of())
                                         .withRunsOnDeploy(false)
                                         .withSettings(
@@ -261,6 +267,29 @@ public record ProjectRestoreJob(BackupServices services, ProjectDeployJob deploy
                                     volume.settings().deepCopy().retain("bytes")))
                             .toList(),
                     bundle.definition().origin());
+        }
+
+        /** No backup has the host folders, so a copy beside its original would write to the original's files. */
+        private void protectFolders(ServiceDefinition service, ObjectNode settings) {
+            Resources resources = job.resources();
+            Collection<String> own = resources
+                    .get(ElasticKinds.PROJECT, id)
+                    .map(project -> project.spec().services().values())
+                    .orElse(List.of());
+            Set<String> written = resources.stream(ElasticKinds.ELASTIC_CLUSTER)
+                    .filter(other -> !own.contains(other.id()))
+                    .flatMap(other -> other.spec().definition().member().onWorker().stream())
+                    .flatMap(member -> member.options().hostFolders().stream())
+                    .map(HostFolder::parse)
+                    .filter(folder -> !folder.readOnly())
+                    .map(HostFolder::source)
+                    .collect(Collectors.toSet());
+            List<HostFolder> folders = ProjectDefinitions.hostFolders(service);
+            if (folders.stream().anyMatch(folder -> !folder.readOnly() && written.contains(folder.source()))) {
+                job.log(service.name() + ": It gets its host folders read-only, because another service writes there.");
+                ArrayNode readOnly = settings.putArray("hostFolders");
+                folders.forEach(folder -> readOnly.add(new HostFolder(folder.source(), folder.path(), true).text()));
+            }
         }
 
         private ObjectNode withFreePorts(ServiceDefinition service) {

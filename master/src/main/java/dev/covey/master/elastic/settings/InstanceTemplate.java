@@ -2,6 +2,7 @@ package dev.covey.master.elastic.settings;
 
 import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.master.guests.images.ImageChecks;
+import dev.covey.master.guests.instances.HostFolderRules;
 import dev.covey.master.guests.instances.InstanceSettings;
 import dev.covey.master.guests.instances.LaunchInput;
 import dev.covey.master.guests.instances.VolumeAttachments;
@@ -28,15 +29,18 @@ import dev.covey.model.guests.HealthCommand;
 import dev.covey.model.guests.InstanceClass;
 import dev.covey.model.guests.InstanceOptions;
 import dev.covey.model.guests.InstanceSpec;
+import dev.covey.model.guests.InstanceStatus;
 import dev.covey.model.guests.LaunchSettings;
 import dev.covey.model.guests.PublishedPort;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.guests.storage.FileMount;
+import dev.covey.model.guests.storage.HostFolder;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The settings from which the instances of an elastic cluster are made.
@@ -44,14 +48,17 @@ import java.util.Optional;
  * @param cloud Name or id of the cloud to run in; empty for the cluster's own workers.
  * @param image The image of each instance, by name or id, or as a reference to a registry such as nginx:stable.
  * @param flavor A named size of each instance; empty for none. The processors, memory and disk override parts of it.
- * @param cpuMillis The processor limit of each instance. Without a flavor it defaults to one processor.
- * @param memoryBytes The memory limit of each instance. Without a flavor it defaults to 512 MiB.
+ * @param cpuMillis The processor limit of each instance. Without a flavor a container has none, as with 0.
+ * @param memoryBytes The memory limit of each instance. Without a flavor a container has none, as with 0.
+ * @param memoryReservationBytes The memory that a worker keeps for each container; 0 for its limit, or else 64 MiB.
  * @param diskBytes What each instance may write. Without a flavor there is no limit.
  * @param zone Only workers of this zone run the instances; empty for any zone.
  * @param shutdownSeconds How long a drained instance has between SIGTERM and SIGKILL.
  * @param volumes The volumes to mount. They make a service stateful.
  * @param hostPorts Ports that the instance publishes on its worker, without a load balancer, such as UDP ports. They
  *     make a service stateful.
+ * @param hostFolders Folders of a worker to mount, which an administrator has allowed there. They make a service
+ *     stateful, and keep it on that worker. Covey neither backs them up nor replicates them.
  * @param stateful Whether it has one instance that stays on its worker and is updated in place, keeping its volumes.
  *     Each VOLUME of its image gets one. A new service of one instance is stateful by default if its image has a
  *     VOLUME.
@@ -78,6 +85,9 @@ public record InstanceTemplate(
         @Setting(writeOnly = true, option = "--disk", format = ValueFormat.CAPACITY)
         Optional<Long> diskBytes,
 
+        @Setting(writeOnly = true, option = "--memory-reservation", format = ValueFormat.CAPACITY)
+        Optional<Long> memoryReservationBytes,
+
         @FlattenedFields LaunchInput launch,
         @Setting(byDefault = "\"\"", label = "ZONE") String zone,
 
@@ -89,6 +99,9 @@ public record InstanceTemplate(
 
         @Setting(byDefault = "[]", option = Setting.NO_OPTION)
         List<PublishedPort> hostPorts,
+
+        @Setting(byDefault = "[]", option = "--host-folder", label = "SOURCE:PATH[:ro]", itemsHaveCommas = true)
+        List<String> hostFolders,
 
         @Setting(byDefault = "false") boolean stateful,
         @Setting(byDefault = "\"\"", label = "WORD") String together,
@@ -105,7 +118,11 @@ public record InstanceTemplate(
     static final int SHUTDOWN_SECONDS = 10;
 
     public InstanceTemplate {
-        stateful |= !volumes.isEmpty() || !hostPorts.isEmpty() || protect;
+        stateful |= !volumes.isEmpty() || !hostPorts.isEmpty() || !hostFolders.isEmpty() || protect;
+        FieldChecks.require(
+                hostFolders.isEmpty() || !protect,
+                "protect",
+                "cannot be set with host folders, which no other worker has.");
         FieldChecks.require(
                 stateful || together.isEmpty(),
                 "together",
@@ -116,6 +133,7 @@ public record InstanceTemplate(
     void requireNoContainerSettings(String reason) {
         launch.process().requireDefault(reason);
         FieldChecks.require(hostPorts.isEmpty(), "hostPorts", reason);
+        FieldChecks.require(hostFolders.isEmpty(), "hostFolders", reason);
         FieldChecks.require(files.isEmpty(), "files", reason);
         FieldChecks.require(restartPolicy == InstanceOptions.RestartPolicy.ALWAYS, "restartPolicy", reason);
         FieldChecks.require(!stateful, volumes.isEmpty() ? "stateful" : "volumes", reason);
@@ -135,6 +153,7 @@ public record InstanceTemplate(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 spec.shape() instanceof WorkloadShape.VpnWorkers ? launch.withCommand(List.of()) : launch,
                 member.onWorker().map(each -> each.placement().zone()).orElse(""),
                 member.onWorker().map(each -> each.options().shutdownSeconds()).orElse(SHUTDOWN_SECONDS),
@@ -145,6 +164,7 @@ public record InstanceTemplate(
                                 mount.volume(), Optional.of(mount.path()), Optional.of(mount.readOnly())))
                         .toList(),
                 spec.hostPorts(),
+                options.hostFolders(),
                 spec.shape().keepsData(),
                 member.onWorker().map(each -> each.placement().together()).orElse(""),
                 options.protect(),
@@ -163,10 +183,12 @@ public record InstanceTemplate(
         Optional<Resource<FlavorSpec, NoStatus>> named = Optional.of(flavor)
                 .filter(name -> !name.isEmpty())
                 .map(name -> resources.find(GuestKinds.FLAVOR, name));
+        boolean machine =
+                resources.require(GuestKinds.IMAGE, imageId).spec().layout().isMachine();
         FlavorSpec base = named.map(Resource::spec)
                 .or(() -> before.flatMap(InstanceSpec::onWorker).map(old -> InstanceShape.size(resources, old)))
-                .orElse(FlavorSpec.CONTAINER_DEFAULT);
-        FlavorSpec size = base.overridden(cpuMillis, memoryBytes, diskBytes);
+                .orElse(machine ? InstanceShape.SMALL : InstanceShape.usualContainerSize(resources));
+        FlavorSpec size = base.overridden(cpuMillis, memoryBytes, diskBytes, memoryReservationBytes);
         String flavorId = named.filter(_ -> size.equals(base)).map(Resource::id).orElse("");
         var template = new WorkerInstanceSpec(
                 imageId,
@@ -175,7 +197,7 @@ public record InstanceTemplate(
                 servesVpn ? ElasticWorkerSetup.COMMAND : launch.command(),
                 SealedEnvironment.changed(environment, launch.environment(), row, seals),
                 List.of(),
-                new InstanceSpec.Placement(workerWithAddress(resources), zone, "", together),
+                new InstanceSpec.Placement(worker(before, resources, row), zone, "", together),
                 protect ? InstanceClass.SINGLETON : stateful ? InstanceClass.KEEP : InstanceClass.REPLICA,
                 Optional.empty(),
                 launch.onWorker(before.map(InstanceSpec::setting).orElse(LaunchSettings.NONE), resources, row, seals)
@@ -183,11 +205,13 @@ public record InstanceTemplate(
                 InstanceOptions.DEFAULT
                         .withShutdownSeconds(shutdownSeconds)
                         .withHostPorts(hostPorts)
+                        .withHostFolders(hostFolders)
                         .withProtect(protect)
                         .withRestart(restartPolicy)
                         .withFiles(files)
                         .withSize(Optional.of(size).filter(_ -> flavorId.isEmpty())));
-        if (InstanceShape.isMachine(resources, template)) {
+        if (machine) {
+            InstanceShape.checkForMachine(size);
             requireNoContainerSettings("cannot be set for virtual machines.");
         }
         for (InstanceSettings.MountRequest mount : volumes) {
@@ -204,6 +228,29 @@ public record InstanceTemplate(
                     "must name the ids of images that are tar archives.");
         }
         return template;
+    }
+
+    /** Returns the id of the worker that the instances are pinned to; empty for none. */
+    private String worker(Optional<InstanceSpec> before, Resources resources, String row) {
+        if (hostFolders.isEmpty()) {
+            return workerWithAddress(resources);
+        }
+        Stream<String> pinned = before
+                .flatMap(InstanceSpec::onWorker)
+                .map(old -> old.placement().node())
+                .stream();
+        Stream<String> running = resources.stream(GuestKinds.WORKER_INSTANCE)
+                .filter(each -> each.spec().updatesInPlace()
+                        && each.spec().sealedFor(each.key()).equals(row))
+                .flatMap(each -> each.status().map(InstanceStatus::node).stream());
+        String present = Stream.of(Stream.of(workerWithAddress(resources)), running, pinned)
+                .flatMap(nodes -> nodes)
+                .filter(node -> !node.isEmpty())
+                .findFirst()
+                .orElse("");
+        return new HostFolderRules(
+                        resources, hostFolders.stream().map(HostFolder::parse).toList())
+                .worker(present);
     }
 
     /** Returns the id of the worker that has the address of a host port; empty if any worker will do. */
@@ -232,6 +279,7 @@ public record InstanceTemplate(
         FieldChecks.require(cpuMillis.isEmpty(), "cpuMillis", notInCloud);
         FieldChecks.require(memoryBytes.isEmpty(), "memoryBytes", notInCloud);
         FieldChecks.require(diskBytes.isEmpty(), "diskBytes", notInCloud);
+        FieldChecks.require(memoryReservationBytes.isEmpty(), "memoryReservationBytes", notInCloud);
         FieldChecks.require(zone.isEmpty(), "zone", notInCloud);
         FieldChecks.require(shutdownSeconds == SHUTDOWN_SECONDS, "shutdownSeconds", notInCloud);
         FieldChecks.require(launch.privileges().capabilities().isEmpty(), "capabilities", notInCloud);

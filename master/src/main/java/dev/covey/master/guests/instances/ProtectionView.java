@@ -54,6 +54,10 @@ public record ProtectionView(
                 exposed.add("volume '%s'".formatted(volume.name()));
             }
         }
+        var folders = new HostFolderRules(resources, spec.options().mountedFolders());
+        if (!folders.folders().isEmpty()) {
+            exposed.add(folders.describe() + ", whose data is not protected and is in no backup");
+        }
         Optional<String> whyWait = exposed.isEmpty()
                 ? whyWait(resources, spec, group, replicas).or(() -> group.whyHeld(instance.id()))
                 : Optional.of("that worker has the only copy of " + String.join(", and of ", exposed));

@@ -219,10 +219,7 @@ public final class VolumeAttachments {
             // A failed update goes back to the last healthy version.
             Stream<InstanceSpec> templates = Stream.concat(
                     ElasticSpec.of(cluster.spec()).map(ElasticSpec::member).stream(),
-                    ElasticState.of(resources.view(), cluster.id())
-                            .flatMap(ElasticState::proven)
-                            .map(ElasticState.Version::member)
-                            .stream());
+                    ElasticState.of(resources.view(), cluster.id()).stream().flatMap(ElasticState::keptTemplates));
             if (templates.flatMap(each -> each.onWorker().stream()).anyMatch(each -> each.mounts(volume.id()))) {
                 throw CommandPreconditions.conflict(
                         "in_use",

@@ -39,6 +39,13 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
      */
     String target(String requested) {
         String source = requireMovable();
+        for (var member : group.members()) {
+            if (!member.spec().options().hostFolders().isEmpty()) {
+                throw CommandPreconditions.conflict(
+                        "host_folder",
+                        "Instance '%s' mounts a folder of its worker, so it stays there.".formatted(member.name()));
+            }
+        }
         WorkerInventory workers = WorkerInventory.without(
                 resources, group.members().stream().map(Resource::id).collect(Collectors.toSet()));
         List<WorkerInstanceSpec> specs = group.members().stream()

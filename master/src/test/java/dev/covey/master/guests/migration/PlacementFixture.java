@@ -138,7 +138,8 @@ abstract class PlacementFixture {
                 false,
                 false,
                 List.of(),
-                "");
+                "",
+                List.of());
         engine.seed.create(
                 "root",
                 VolumeSpec.of(GIBIBYTE, pool, new VolumeSpec.Origin("a", "", ""))

@@ -70,7 +70,8 @@ abstract class SharingGroupFixture extends PlacementFixture {
                 false,
                 false,
                 List.of(),
-                "");
+                "",
+                List.of());
         return new WorkerInstanceSpec(
                 "web",
                 "",

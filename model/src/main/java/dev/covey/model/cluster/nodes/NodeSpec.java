@@ -6,6 +6,8 @@ import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceLookup;
 import dev.covey.model.ResourceSpec;
+import dev.covey.model.Setting;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
 import dev.covey.model.claims.Claimant;
@@ -29,6 +31,7 @@ import java.util.stream.Stream;
  * @param standInSeconds how long a master must be lost before this worker replaces it; absent for never
  * @param purposes what it may be given while it is a worker; at least one
  * @param trafficQuota absent while all its settings have their defaults
+ * @param hostFolders the folders of its machine that services may mount
  */
 @Copyable
 public record NodeSpec(
@@ -42,7 +45,8 @@ public record NodeSpec(
         int coefficientMilli,
         Optional<Integer> standInSeconds,
         Set<NodePurpose> purposes,
-        Optional<TrafficQuota> trafficQuota)
+        Optional<TrafficQuota> trafficQuota,
+        @SinceLevel(3) @Setting(byDefault = "[]") List<String> hostFolders)
         implements ResourceSpec, Claimant, NodeSpecBuilder.With {
     /** The label of a node that an elastic cluster has created. Its value is the id of the instance. */
     public static final String INSTANCE_LABEL = "instance";
@@ -80,6 +84,7 @@ public record NodeSpec(
         FieldChecks.range("coefficientMilli", coefficientMilli, 0, 1_000_000);
         standInSeconds.ifPresent(s -> FieldChecks.range("standInSeconds", s, MIN_STAND_IN, MAX_STAND_IN));
         purposes = NodePurpose.checked(purposes);
+        hostFolders = AllowedFolders.checked(hostFolders);
     }
 
     /** Creates the spec of a node that has all purposes and is not a stand-in. */
@@ -103,7 +108,8 @@ public record NodeSpec(
                 coefficientMilli,
                 Optional.empty(),
                 NodePurpose.ALL,
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     /** True if the node is a voter or standby of the database and serves the API. */
