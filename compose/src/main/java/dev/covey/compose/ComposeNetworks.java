@@ -12,15 +12,20 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Translates the networks of a Compose file. A project has one private network. If the file's networks keep any two
- * services apart, each becomes a network group in it.
+ * services apart, each becomes a network group in it. Each keeps the name that Docker gives it, by which other projects
+ * join it.
  */
 final class ComposeNetworks {
 
+    private final String project;
+    private final ComposeValue definitions;
     private final Map<String, ComposeValue> services;
     private final Set<String> internal = new HashSet<>();
     private final boolean separates;
 
-    ComposeNetworks(ComposeValue root, Map<String, ComposeValue> services) {
+    ComposeNetworks(String project, ComposeValue root, Map<String, ComposeValue> services) {
+        this.project = project;
+        this.definitions = root.get("networks");
         this.services = services;
         root.get("networks").entries().forEach(this::readNetwork);
         for (ComposeValue service : services.values()) {
@@ -42,11 +47,6 @@ final class ComposeNetworks {
                 .allowing("name", "driver", "external", "internal");
         if (!network.get("driver").text().matches("|bridge|overlay")) {
             network.get("driver").needsHost("its network interfaces");
-        }
-        if (ComposeMounts.isExternal(network)) {
-            network.get("external")
-                    .warn(
-                            "is ignored, because a project reaches no other project's network. Use a domain or a published port.");
         }
         if (network.get("internal").isTrue()) {
             internal.add(name);
@@ -92,6 +92,12 @@ final class ComposeNetworks {
                 .distinct()
                 .filter(alias -> !alias.equals("localhost"))
                 .forEach(settings.putArray("aliases")::add);
+        for (String key : isAlone(service) ? List.<String>of() : networksOf(name)) {
+            ComposeValue network = definitions.get(key);
+            boolean external = ComposeMounts.isExternal(network);
+            settings.withArrayProperty(external ? "externalNetworks" : "networkNames")
+                    .add(ComposeMounts.nameOf(network, external ? key : project + "_" + key));
+        }
         if (separates) {
             networksOf(name).forEach(settings.putArray("networkGroups")::add);
         }

@@ -2,6 +2,8 @@ package dev.covey.model.guests;
 
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ResourceSpec;
+import dev.covey.model.Setting;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.net.HostPort;
 import java.util.List;
 
@@ -16,6 +18,7 @@ import java.util.List;
  * @param services the elastic clusters in the network, oldest first
  * @param groups the addresses that may exchange traffic, for each network group; none if all may
  * @param confined addresses of the instances that may not reach anything outside the network
+ * @param shared the addresses in this and other networks that may exchange traffic, for each shared network
  */
 public record SegmentSpec(
         String network,
@@ -25,7 +28,8 @@ public record SegmentSpec(
         List<Neighbour> neighbours,
         List<ClusterService> services,
         List<AddressGroup> groups,
-        List<String> confined)
+        List<String> confined,
+        @SinceLevel(3) @Setting(byDefault = "[]") List<AddressGroup> shared)
         implements ResourceSpec {
 
     /**

@@ -80,6 +80,10 @@ public final class NetworkGroupFilter implements StepLoop.Step {
             // Private networks have no IPv6, but link-local addresses would lead around the rules.
             rules.append("iifname %s ether type ip6 drop\n".formatted(set(ports)));
         }
+        segment.getSharedList().stream()
+                .filter(shared -> shared.getAddressesCount() > 0)
+                .forEach(shared -> rules.append("ip saddr %s ip saddr %2$s ip daddr %2$s accept\n"
+                        .formatted(range, set(shared.getAddressesList()))));
         if (segment.getConfinedCount() > 0) {
             rules.append("ip saddr %s ip daddr != %s drop\n".formatted(set(segment.getConfinedList()), inside));
         }

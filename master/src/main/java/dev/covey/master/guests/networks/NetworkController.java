@@ -93,25 +93,40 @@ public final class NetworkController implements Controller {
         NetworkDirectory directory = new NetworkDirectory(resources, network.id());
         List<Resource<InstanceSpec, InstanceStatus>> members = directory.placed();
         List<Neighbour> neighbours = directory.neighbours();
-        List<SegmentSpec.ClusterService> services = directory.services(present.values().stream()
-                .findFirst()
-                .map(segment -> segment.spec().services())
-                .orElse(List.of()));
+        SharedNetworks shared = new SharedNetworks(resources, network.id());
+        List<SegmentSpec.ClusterService> services = directory.services(
+                present.values().stream()
+                        .findFirst()
+                        .map(segment -> segment.spec().services())
+                        .orElse(List.of()),
+                shared);
+        List<SegmentSpec.AddressGroup> sharedGroups = shared.groups(services);
         List<SegmentSpec.AddressGroup> groups = directory.groups(services);
         List<String> confined = directory.confined();
-        Map<String, Set<String>> addresses = addresses(members);
+        Map<String, Set<String>> addresses = addresses(directory.reachable(shared));
+        Set<String> workers = new TreeSet<>(addresses(members).keySet());
         // Both workers of a migration have tunnels, so that only a route changes at the switch.
         members.stream()
                 .flatMap(member -> InstanceMigration.active(resources.view(), member.id()).stream())
-                .forEach(migration -> addresses.putIfAbsent(migration.standby(), Set.of()));
-        for (String node : addresses.keySet()) {
+                .forEach(migration -> workers.add(migration.standby()));
+        workers.forEach(worker -> addresses.putIfAbsent(worker, Set.of()));
+
+        for (String node : workers) {
             List<Peer> peers = addresses.entrySet().stream()
                     .filter(other -> !other.getKey().equals(node))
                     .flatMap(o -> peer(resources, node, o.getKey(), o.getValue()).stream())
                     .sorted(Comparator.comparing(Peer::key))
                     .toList();
             SegmentSpec wanted = new SegmentSpec(
-                    network.id(), node, network.spec().range(), peers, neighbours, services, groups, confined);
+                    network.id(),
+                    node,
+                    network.spec().range(),
+                    peers,
+                    neighbours,
+                    services,
+                    groups,
+                    confined,
+                    sharedGroups);
             Resource<SegmentSpec, NoStatus> is = present.remove(node);
             if (is == null) {
                 String id = context.id(network.id() + " on " + node);

@@ -20,10 +20,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -35,7 +37,7 @@ import java.util.stream.Stream;
  */
 public final class NetworkDirectory {
 
-    private static final Comparator<Resource<?, ?>> OLDEST_FIRST = Comparator.<Resource<?, ?>, Instant>comparing(
+    static final Comparator<Resource<?, ?>> OLDEST_FIRST = Comparator.<Resource<?, ?>, Instant>comparing(
                     each -> each.meta().createdAt())
             .thenComparing(Resource::id);
 
@@ -125,6 +127,14 @@ public final class NetworkDirectory {
                 .toList();
     }
 
+    /** Returns the placed instances of this network, and those of others that share a network with it. */
+    List<Resource<InstanceSpec, InstanceStatus>> reachable(SharedNetworks shared) {
+        Stream<Resource<InstanceSpec, InstanceStatus>> foreign = shared.instancesOf(shared.foreign())
+                .filter(each ->
+                        !each.status().map(InstanceStatus::node).orElse("").isEmpty());
+        return Stream.concat(placed().stream(), foreign).distinct().toList();
+    }
+
     /** Returns the placed instances, except those whose name belongs to a cluster. */
     List<Neighbour> neighbours() {
         Set<String> taken =
@@ -142,20 +152,35 @@ public final class NetworkDirectory {
      *
      * @param before what the workers have now; these addresses stay
      */
-    List<ClusterService> services(List<ClusterService> before) {
+    List<ClusterService> services(List<ClusterService> before, SharedNetworks shared) {
         Map<String, String> addresses = new HashMap<>();
         before.forEach(each -> addresses.put(each.cluster(), each.address()));
         Set<String> taken = new HashSet<>(addresses.values());
         Map<String, List<Resource<InstanceSpec, InstanceStatus>>> members =
-                placed().stream().collect(Collectors.groupingBy(NetworkDirectory::clusterOf));
+                reachable(shared).stream().collect(Collectors.groupingBy(NetworkDirectory::clusterOf));
+        Map<Resource<?, ?>, List<String>> named = new LinkedHashMap<>();
+        clusters.forEach(cluster -> named.put(cluster, names(cluster)));
+        // A name of this network keeps its meaning, whatever joins it.
+        Set<String> used = new HashSet<>(owners.keySet());
+        named.values().forEach(used::addAll);
+        for (var cluster : shared.foreign()) {
+            Stream<String> own = Stream.of(NetworkNames.host(cluster.name()), NetworkNames.qualified(cluster.name()));
+            named.put(
+                    cluster,
+                    Stream.concat(cluster.spec().definition().aliases().stream(), own)
+                            .filter(used::add)
+                            .toList());
+        }
+
         List<ClusterService> services = new ArrayList<>();
-        for (Resource<ClusterSpec, ClusterStatus> cluster : clusters) {
+        Set<String> listed = new HashSet<>();
+        named.forEach((cluster, names) -> {
             List<String> serving = serving(cluster.id(), members.getOrDefault(cluster.id(), List.of()));
             Optional.ofNullable(addresses.get(cluster.id()))
                     .or(() -> allocate(cluster.name(), taken))
-                    .ifPresent(address ->
-                            services.add(new ClusterService(cluster.id(), names(cluster), address, serving)));
-        }
+                    .filter(_ -> listed.add(cluster.id())) // one that moves between networks is in both lists
+                    .ifPresent(address -> services.add(new ClusterService(cluster.id(), names, address, serving)));
+        });
         return services;
     }
 
@@ -170,6 +195,9 @@ public final class NetworkDirectory {
                         Stream.concat(
                                         addresses(access -> access.isIn(group)),
                                         services.stream()
+                                                .filter(service -> clusters.stream()
+                                                        .anyMatch(
+                                                                own -> own.id().equals(service.cluster())))
                                                 .filter(service -> accessOf(service.cluster())
                                                         .isIn(group))
                                                 .map(ClusterService::address))
@@ -210,14 +238,21 @@ public final class NetworkDirectory {
         return free;
     }
 
-    /** Returns the addresses of the members that are healthy and not draining. A stateful one has no alternative. */
+    /**
+     * Returns the addresses of the members that are healthy and not draining. A stateful one has no alternative. While
+     * there is none, the previous version's members serve again, as they do behind the load balancers.
+     */
     private List<String> serving(String cluster, List<Resource<InstanceSpec, InstanceStatus>> members) {
-        return ElasticState.of(resources.view(), cluster).stream()
-                .flatMap(state -> members.stream()
-                        .filter(member -> (member.spec().updatesInPlace() && members.size() == 1)
-                                || state.takesConnections(member.id())))
+        ElasticState state = ElasticState.of(resources.view(), cluster).orElseGet(() -> ElasticState.first(0));
+        Function<Predicate<Resource<InstanceSpec, InstanceStatus>>, List<String>> addresses = wanted -> members.stream()
+                .filter(wanted)
                 .map(member -> member.spec().setting().address())
                 .sorted()
                 .toList();
+        List<String> serving = addresses.apply(member ->
+                (member.spec().updatesInPlace() && members.size() == 1) || state.takesConnections(member.id()));
+        return serving.isEmpty() && state.fallback().isPresent()
+                ? addresses.apply(member -> state.isHealthy(member.id()))
+                : serving;
     }
 }

@@ -7,6 +7,7 @@ import dev.covey.master.platform.claims.ClaimRegistry;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
+import dev.covey.master.platform.trash.TrashRows;
 import dev.covey.model.FlattenedFields;
 import dev.covey.model.Key;
 import dev.covey.model.KindDescription.Column;
@@ -18,8 +19,11 @@ import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.NetworkSpec;
 import dev.covey.model.net.CidrBlock;
 import dev.covey.runtime.resource.Resources;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Private networks for instances. */
@@ -66,12 +70,20 @@ public final class NetworkKind {
     /** An instance in a network. */
     public record Attachment(String id, String name, String address) {}
 
-    /** Returns the range of an earlier network if that is free, or else the first usual one that is. */
+    /**
+     * Returns the range of an earlier network if that is free, or else the first usual one that is. Those in the trash
+     * come last, because their containers may still be shutting down, and a restore wants them back.
+     */
     public static String freeRange(Resources resources, Optional<NetworkSpec> earlier) {
         ClaimRegistry claims = ClaimRegistry.of(resources);
         var owner = new Claim.Owner(new Key(GuestKinds.NETWORK, ""), "a new network");
+        Set<String> trashed = TrashRows.allSaved(resources.view(), GuestKinds.NETWORK)
+                .map(NetworkSpec::range)
+                .collect(Collectors.toSet());
         return Stream.concat(
-                        earlier.map(network -> CidrBlock.parse(network.range())).stream(), NetworkSpec.usualRanges())
+                        earlier.map(network -> CidrBlock.parse(network.range())).stream(),
+                        NetworkSpec.usualRanges()
+                                .sorted(Comparator.comparing(range -> trashed.contains(range.toString()))))
                 .filter(range -> claims.isFree(owner.addresses("", range, ClaimUse.NETWORK)))
                 .findFirst()
                 .orElseThrow(() -> CommandPreconditions.conflict(

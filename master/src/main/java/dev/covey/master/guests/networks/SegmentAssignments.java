@@ -53,6 +53,8 @@ public record SegmentAssignments() implements AssignmentSource {
         }
         spec.groups()
                 .forEach(group -> item.addGroups(AddressGroupItem.newBuilder().addAllAddresses(group.addresses())));
+        spec.shared()
+                .forEach(group -> item.addShared(AddressGroupItem.newBuilder().addAllAddresses(group.addresses())));
         item.addAllConfined(spec.confined());
         return new PlacedItem(
                 spec.node(),

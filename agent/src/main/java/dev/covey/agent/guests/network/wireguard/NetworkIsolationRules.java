@@ -5,8 +5,8 @@ import dev.covey.wire.v1.SegmentItem;
 import java.util.List;
 
 /**
- * Generates the nftables rules that isolate private networks. A network accepts only its own traffic, replies, and
- * connections to published ports.
+ * Generates the nftables rules that isolate private networks. A network accepts only its own traffic, that of the
+ * networks that it shares, replies, and connections to published ports.
  *
  * @param device the WireGuard device
  */
@@ -23,14 +23,26 @@ record NetworkIsolationRules(String node, String device, List<SegmentItem> segme
                 """.formatted(device));
         text.append("chain forward {\ntype filter hook forward priority -10; policy accept;\n");
         for (SegmentItem segment : segments) {
+            text.append("iifname \"%s\" ip saddr != %s drop\n".formatted(bridge(segment), segment.getRange()));
+        }
+        segments.stream()
+                .flatMap(segment -> segment.getSharedList().stream())
+                .filter(shared -> shared.getAddressesCount() > 0)
+                .map(shared -> String.join(", ", shared.getAddressesList()))
+                .forEach(addresses -> text.append(
+                        "iifname \"cvy-*\" ip saddr { %1$s } ip daddr { %1$s } accept\n".formatted(addresses)));
+        for (SegmentItem segment : segments) {
             text.append("""
-                    iifname "%1$s" ip saddr != %3$s drop
                     iifname "%1$s" oifname "%2$s" ip daddr != %3$s drop
                     oifname "%1$s" ct state established,related accept
                     oifname "%1$s" ct status dnat accept
                     oifname "%1$s" ip saddr != %3$s drop
-                    """.formatted(BridgeNames.name(node, segment.getNetwork()), device, segment.getRange()));
+                    """.formatted(bridge(segment), device, segment.getRange()));
         }
         return text.append("}\n").toString();
+    }
+
+    private String bridge(SegmentItem segment) {
+        return BridgeNames.name(node, segment.getNetwork());
     }
 }
