@@ -100,7 +100,10 @@ final class ComposePorts {
     private void balance(Mapping only, String protocol) {
         ComposeValue source = Objects.requireNonNull(mappings.remove(only));
         publish(only, source);
-        source.warn("is served by the load balancers, so the service sees their address instead of the client's.");
+        if (protocol.equals("tcp")
+                && !ComposeService.replicas(service).textOr("1").equals("1")) {
+            source.warn("is served by the load balancers, so the instances see their address instead of the client's.");
+        }
         settings.put("port", only.outside()).put("instancePort", only.inside()).put("protocol", protocol);
         if (only.outside() == HTTPS_PORT) {
             settings.put("tlsPort", UNUSED_TLS_PORT);
@@ -158,7 +161,8 @@ final class ComposePorts {
                 Objects.requireNonNullElse(parts.group("protocol"), "tcp").toLowerCase(Locale.ROOT);
         String address = address(port, Objects.requireNonNullElse(parts.group("address"), ""));
         for (int i = 0; i < inside.size(); i++) {
-            mappings.putIfAbsent(new Mapping(address, outside.get(i), inside.get(i), protocol), port);
+            mappings.putIfAbsent(
+                    new Mapping(address, project.publishedPort(outside.get(i)), inside.get(i), protocol), port);
         }
     }
 

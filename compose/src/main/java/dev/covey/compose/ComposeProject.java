@@ -75,6 +75,7 @@ public final class ComposeProject {
     private final Map<String, ComposeValue> services;
     private final Set<Path> writableFolders = new TreeSet<>();
     private final Map<String, VolumeDefinition> volumes = new LinkedHashMap<>();
+    private final PortOverrides overrides;
     private final Set<String> published = new HashSet<>();
 
     private ComposeProject(
@@ -101,6 +102,8 @@ public final class ComposeProject {
         var named = new ComposeVariables(
                 variable -> variable.equals("COMPOSE_PROJECT_NAME") ? Optional.of(name) : used(variables, variable),
                 this::replaced);
+        this.overrides =
+                new PortOverrides(used(variables, PortOverrides.VARIABLE).orElse(""));
         this.root = loader.load(files, new ComposeValue.FileScope(directory, named, findings), 0)
                 .allowing("version", "name", "services", "volumes", "networks", "secrets", "configs");
         this.services = activeServices(
@@ -192,11 +195,11 @@ public final class ComposeProject {
         }
         services.values().stream()
                 .flatMap(service -> ComposeMounts.entries(service).stream())
-                .filter(entry -> !entry.readOnly())
+                .filter(entry -> !entry.readOnly() && !isHostFolder(entry))
                 .flatMap(entry -> entry.path().stream())
                 .filter(this::isFolder)
                 .forEach(writableFolders::add);
-        ComposeNetworks networks = new ComposeNetworks(root, services);
+        ComposeNetworks networks = new ComposeNetworks(name, root, services);
         List<ServiceDefinition> translated = new ArrayList<>();
         Map<String, ComposeBuild> builds = new ComposeBuilds(name, services, source).byService();
         services.forEach((service, definition) -> {
@@ -213,6 +216,7 @@ public final class ComposeProject {
                     .translate(networks, dependencies(definition), completes)
                     .ifPresent(translated::add);
         });
+        overrides.mistakes().forEach(mistake -> findings.error(mistake, mistake));
         return new Translation(
                 name,
                 new ProjectDefinition(
@@ -299,6 +303,19 @@ public final class ComposeProject {
      */
     String keyOf(Path folder) {
         return folder.startsWith(directory) ? "./" + directory.relativize(folder) : folder.toString();
+    }
+
+    /** Returns whether a mount means a folder of a worker. One that the project has as a volume keeps that data. */
+    boolean isHostFolder(ComposeMounts.MountEntry entry) {
+        return entry.source().startsWith("/")
+                && entry.path()
+                        .filter(path -> source.isHostFolder(name, path) && !hasVolume(keyOf(path)))
+                        .isPresent();
+    }
+
+    /** Returns the port that this deploy publishes in place of one in the file. */
+    int publishedPort(int inFile) {
+        return overrides.apply(inFile);
     }
 
     boolean hasVolume(String key) {

@@ -72,7 +72,6 @@ final class ComposeService {
             "labels",
             "logging",
             "mac_address",
-            "mem_reservation",
             "mem_swappiness",
             "memswap_limit",
             "oom_kill_disable",
@@ -130,9 +129,12 @@ final class ComposeService {
         }
         ComposeMounts mounts = new ComposeMounts(project, name, definition);
         mounts.tmpfs().forEach(settings.putArray("tmpfs")::add);
+        mounts.hostFolders()
+                .forEach(folder -> settings.withArrayProperty("hostFolders").add(folder));
         ComposeValue replicas = replicas(definition);
         replicas.require(
-                mounts.volumes().isEmpty() || replicas.textOr("1").equals("1"),
+                (mounts.volumes().isEmpty() && mounts.hostFolders().isEmpty())
+                        || replicas.textOr("1").equals("1"),
                 "must be 1 for a service with volumes.");
         settings.put("minSize", replicas.textOr("1"));
         extension.entries().forEach((key, value) -> {
@@ -181,6 +183,7 @@ final class ComposeService {
             case "shm_size" -> settings.put("sharedMemoryBytes", value.bytes());
             case "ulimits" -> readUlimits(value);
             case "mem_limit" -> limit("memoryBytes", value, ComposeValue::bytes);
+            case "mem_reservation" -> limit("memoryReservationBytes", value, ComposeValue::bytes);
             case "cpus" -> limit("cpuMillis", value, ComposeValue::thousandths);
             case "pids_limit" -> readProcessLimit(value);
             case "stop_grace_period" -> settings.put("shutdownSeconds", value.seconds());
@@ -317,7 +320,7 @@ final class ComposeService {
         });
     }
 
-    /** In Docker, 0 stands for no limit. Here the default holds then, as it does without the key. */
+    /** As in Docker, 0 stands for the default. */
     private void limit(String field, ComposeValue value, ToLongFunction<ComposeValue> conversion) {
         long number = value.text().isEmpty() ? 0 : conversion.applyAsLong(value);
         if (number > 0) {
@@ -348,7 +351,8 @@ final class ComposeService {
         }
         ComposeValue resources = deploy.get("resources").allowing("limits", "reservations");
         ComposeValue reservations =
-                resources.get("reservations").ignoring("cpus", "memory").allowing("devices");
+                resources.get("reservations").ignoring("cpus").allowing("memory", "devices");
+        limit("memoryReservationBytes", reservations.get("memory"), ComposeValue::bytes);
         checkOther("devices", reservations.get("devices"));
         ComposeValue limits = resources.get("limits").allowing("cpus", "memory", "pids");
         limit("cpuMillis", limits.get("cpus"), ComposeValue::thousandths);

@@ -133,7 +133,7 @@ final class ComposeProjectTest {
             user: $UNSET                  | UNSET is not set
             command: [a, "${PASS:-b}"]    | viewers can read commands
             ulimits: {rtprio: 99}         | is ignored
-            ports: ["81:80"]              | is served by the load balancers
+            ports: ["81:80"], scale: 2    | is served by the load balancers
             """)
     void whatIsHarmlessGetsAWarning(String keys, String warning) {
         assertThat(project.accepted("services: {web: {image: a, %s}}".formatted(keys))

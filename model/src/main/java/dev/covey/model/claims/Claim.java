@@ -87,7 +87,8 @@ public record Claim(ClaimedItem item, String node, ClaimUse use, Owner owner, bo
         if (owner.key.equals(other.owner.key) && (use == other.use || bothBalance || handedOver)) {
             return false;
         }
-        // Any worker may have to load-balance any cluster, so two clusters cannot have the same port at all.
-        return !(item instanceof ClaimedItem.Port) || (node.equals(other.node) && (!node.isEmpty() || bothBalance));
+        // All sites move together, and may need their ports on any worker.
+        boolean ofSites = bothBalance && (use == ClaimUse.SITES || other.use == ClaimUse.SITES);
+        return !(item instanceof ClaimedItem.Port) || (node.equals(other.node) && (!node.isEmpty() || ofSites));
     }
 }

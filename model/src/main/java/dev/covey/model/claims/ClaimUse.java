@@ -25,7 +25,7 @@ public enum ClaimUse {
     MASQUERADE,
     /** Port 80 or 443 of the load balancer that all sites of a worker share. */
     SITES,
-    /** A port that an elastic cluster has to itself. */
+    /** A port that an elastic cluster has to itself on the workers of its load balancers. */
     BALANCER,
     INSTANCE,
     /** The published port of a stopped instance. A copy of an instance has the same ports until it is started. */

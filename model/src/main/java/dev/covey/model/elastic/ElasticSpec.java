@@ -175,7 +175,9 @@ public record ElasticSpec(
                         || (!member.runsInCloud()
                                 && vpn.isEmpty()
                                 && !member.setting().network().isEmpty()),
-                access.internalOnly() ? "internalOnly" : "networkGroups",
+                access.internalOnly()
+                        ? "internalOnly"
+                        : access.externalNetworks().isEmpty() ? "networkGroups" : "externalNetworks",
                 "needs a private network on workers.");
         FieldChecks.require(member.ports().isEmpty(), "ports", "cannot be set: ports are allocated per instance.");
         FieldChecks.require(
@@ -203,6 +205,21 @@ public record ElasticSpec(
         }
         boolean hasPort = listener.port() != 0;
         return stateful ? new WorkloadShape.StatefulService(hasPort) : new WorkloadShape.StatelessService(hasPort);
+    }
+
+    /**
+     * Returns whether clients reach its one instance directly on that instance's worker, so that it sees their
+     * addresses. No setting may depend on a load balancer in between.
+     */
+    public boolean servesDirectly() {
+        return shape() instanceof WorkloadShape.Service
+                && listener.port() != 0
+                && listener.protocol() == ListenerSpec.Protocol.TCP
+                && scale.maxSize() == 1
+                && !member.setting().network().isEmpty()
+                && listener.backend().proxyProtocol() == BackendPolicy.ProxyProtocol.OFF
+                && listener.clients().equals(ClientPolicy.DEFAULT)
+                && listener.floatingAddress().isEmpty();
     }
 
     /** Returns the number of instances of a new cluster. */

@@ -6,6 +6,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.ResourceLookup;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.Setting;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.Claimant;
 import dev.covey.model.claims.SharedPorts;
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
  *     none
  * @param holdsRequests whether requests wait while its only member is down
  * @param earlierChecks the checks of the members that do not have the listener's
+ * @param direct the member on its worker that gets clients without it; see {@link ElasticSpec#servesDirectly}
  */
 @Copyable
 public record LoadBalancerSpec(
@@ -46,7 +48,8 @@ public record LoadBalancerSpec(
         Optional<BalancerDrain> drain,
         String predecessor,
         @Setting(byDefault = "false") boolean holdsRequests,
-        @Setting(byDefault = "[]") List<EarlierCheck> earlierChecks)
+        @Setting(byDefault = "[]") List<EarlierCheck> earlierChecks,
+        @SinceLevel(3) Optional<DirectMember> direct)
         implements ResourceSpec, Claimant, LoadBalancerSpecBuilder.With {
 
     /**
@@ -61,6 +64,14 @@ public record LoadBalancerSpec(
             FieldChecks.id("instance", instance);
         }
     }
+
+    /**
+     * A healthy member.
+     *
+     * @param instance its id
+     * @param generation of the specification with which it was found healthy
+     */
+    public record DirectMember(String instance, long generation) {}
 
     /**
      * The health check that the members of an earlier version keep.
@@ -119,7 +130,19 @@ public record LoadBalancerSpec(
             List<Member> members,
             List<ServedDomain> domains,
             String account) {
-        this(cluster, node, spec, members, domains, account, Site.NONE, Optional.empty(), "", false, List.of());
+        this(
+                cluster,
+                node,
+                spec,
+                members,
+                domains,
+                account,
+                Site.NONE,
+                Optional.empty(),
+                "",
+                false,
+                List.of(),
+                Optional.empty());
     }
 
     /** Whether it shares a port with other sites. */

@@ -9,11 +9,14 @@ import dev.covey.agent.platform.hoststate.NftablesTable;
 import dev.covey.agent.platform.hoststate.ResourceKeeper;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.model.guests.NetworkNames;
+import dev.covey.model.net.CidrBlock;
 import dev.covey.runtime.task.StepLoop;
+import dev.covey.wire.v1.AddressGroupItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.SegmentItem;
 import dev.covey.wire.v1.ServiceItem;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +27,7 @@ import java.util.stream.Stream;
 
 /**
  * Forwards the connections of this worker's instances from the virtual addresses of elastic clusters to their members.
- * The kernel tracks each connection, so a change of members affects only new connections. Not thread-safe.
+ * The kernel tracks each connection, so a change of members affects only new connections. Thread-safe.
  */
 public final class ServiceReconciler implements StepLoop.Step {
 
@@ -55,7 +58,7 @@ public final class ServiceReconciler implements StepLoop.Step {
     }
 
     @Override
-    public Duration step(long now) {
+    public synchronized Duration step(long now) {
         List<SegmentItem> segments = guard.segments(desired).stream()
                 .filter(segment -> segment.getServicesCount() > 0)
                 .toList();
@@ -84,6 +87,7 @@ public final class ServiceReconciler implements StepLoop.Step {
      */
     private String rules(List<SegmentItem> segments) {
         StringBuilder forwarded = new StringBuilder();
+        directPorts().forEach(forwarded::append);
         StringBuilder masqueraded = new StringBuilder();
         for (SegmentItem segment : segments) {
             ownNames(segment).forEach(forwarded::append);
@@ -128,8 +132,52 @@ public final class ServiceReconciler implements StepLoop.Step {
         String members = IntStream.range(0, service.getMembersCount())
                 .mapToObj(index -> index + " : " + service.getMembers(index))
                 .collect(Collectors.joining(", "));
-        return "iifname \"cvy-*\" ip saddr %s ip daddr %s dnat ip to numgen random mod %d map { %s }\n"
-                .formatted(segment.getRange(), service.getAddress(), service.getMembersCount(), members);
+        return "iifname \"cvy-*\" ip saddr %s%s ip daddr %s dnat ip to numgen random mod %d map { %s }\n"
+                .formatted(
+                        segment.getRange(),
+                        clients(segment, service),
+                        service.getAddress(),
+                        service.getMembersCount(),
+                        members);
+    }
+
+    /** A service of another network is forwarded only for the instances that share a network with it. */
+    private static String clients(SegmentItem segment, ServiceItem service) {
+        if (CidrBlock.parse(segment.getRange()).contains(InetAddress.ofLiteral(service.getMembers(0)))) {
+            return "";
+        }
+        return segment.getSharedList().stream()
+                .map(AddressGroupItem::getAddressesList)
+                .filter(shared -> shared.contains(service.getAddress()))
+                .flatMap(List::stream)
+                .distinct()
+                .collect(Collectors.joining(", ", " ip saddr { ", " }"));
+    }
+
+    /**
+     * Sends the clients of a service with one instance past its load balancer, so that the instance sees their
+     * addresses. Once the instance has another assignment, as before a stop, the load balancer gets them and holds
+     * them.
+     */
+    private Stream<String> directPorts() {
+        return desired.withPrefix("load-balancer/").items().values().stream()
+                .map(Item::getBalancer)
+                .filter(balancer -> balancer.hasDirect() && !balancer.getClosing())
+                .flatMap(balancer -> desired
+                        .get("instance/" + balancer.getDirect().getInstance())
+                        .map(Item::getInstance)
+                        .filter(member ->
+                                member.getGeneration() == balancer.getDirect().getGeneration()
+                                        && member.getRunning()
+                                        && member.hasNetwork()
+                                        && member.getPortsCount() > 0)
+                        .map(member -> "iifname != \"cvy-*\" fib daddr type local tcp dport %d dnat ip to %s:%d\n"
+                                .formatted(
+                                        balancer.getPort(),
+                                        member.getNetwork().getAddress(),
+                                        member.getPorts(0).getInside()))
+                        .stream())
+                .sorted();
     }
 
     /** Lets a member reach itself by its cluster's name: a bridge does not otherwise send a frame back to its port. */

@@ -23,6 +23,7 @@ import dev.covey.cli.output.TableRow;
 import dev.covey.cli.output.TextTable;
 import dev.covey.cli.project.ProjectDeployer;
 import dev.covey.cli.project.ProjectReport;
+import dev.covey.compose.PortOverrides;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -90,11 +91,21 @@ public final class ProjectCommands {
                 description = "File with variables, instead of .env. Repeatable; each overrides those before it.")
         List<Path> envFiles = new ArrayList<>();
 
-        /** Docker Compose has a variable for each of these options. */
+        @Option(
+                names = "--port",
+                paramLabel = "OLD=NEW",
+                description =
+                        "Publish on port NEW what the file publishes on OLD; 0 chooses a free port. Repeatable. Defaults to COVEY_PORTS.")
+        List<String> ports = new ArrayList<>();
+
+        /** Each of these options stands for a variable. */
         Map<String, String> environment() {
             Map<String, String> variables = new HashMap<>(System.getenv());
             if (!profiles.isEmpty()) {
                 variables.put("COMPOSE_PROFILES", String.join(",", profiles));
+            }
+            if (!ports.isEmpty()) {
+                variables.put(PortOverrides.VARIABLE, String.join(",", ports));
             }
             if (!envFiles.isEmpty()) {
                 variables.put(

@@ -43,7 +43,10 @@ public record BalancerPorts() implements FirewallSource, PublicPorts {
                                 .map(member -> member.at().port())
                                 .toList(),
                         spec.sharesPorts(),
-                        !spec.listener().floatingAddress().isEmpty()))
+                        !spec.listener().floatingAddress().isEmpty(),
+                        spec.listener().servesHttp()
+                                ? List.of()
+                                : List.of(spec.listener().port())))
                 .toList();
     }
 

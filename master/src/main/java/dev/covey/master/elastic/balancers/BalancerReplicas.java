@@ -6,6 +6,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.BalancerDrain;
+import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.LoadBalancerSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.runtime.control.ReconcileContext;
@@ -26,17 +27,19 @@ public record BalancerReplicas(Resources resources, ReconcileContext situation, 
      *
      * @param seed tells the ids of these load balancers from all others
      * @param on what the load balancer is to be on the worker with an id
+     * @param homes ids of workers that need one whatever the others have
      */
     public boolean reconcile(
             String seed,
             String name,
             List<Resource<LoadBalancerSpec, NoStatus>> existing,
-            Function<String, LoadBalancerSpec> on) {
+            Function<String, LoadBalancerSpec> on,
+            Set<String> homes) {
         Map<String, Resource<LoadBalancerSpec, NoStatus>> present = new TreeMap<>();
         existing.forEach(b -> present.put(b.spec().node(), b));
         Set<String> withInbound = new SiteDirectory(resources).workersWithInbound();
         LoadBalancerSpec any = on.apply("any");
-        List<String> chosen = new LoadBalancerPlacer(resources).chosen(any, existing);
+        List<String> chosen = new LoadBalancerPlacer(resources).chosen(any, existing, homes);
         String predecessor = new FloatingAddresses(resources)
                 .predecessor(any.cluster(), any.listener().floatingAddress(), chosen);
         if (chosen.stream().anyMatch(node -> isStopped(present.get(node)))) {
@@ -47,6 +50,9 @@ public record BalancerReplicas(Resources resources, ReconcileContext situation, 
             Resource<LoadBalancerSpec, NoStatus> is = present.remove(node);
             if (is == null) {
                 builder.expectUnchanged(Key.statusPrefix(GuestKinds.INSTANCE)); // no instance gets its ports meanwhile
+                if (hasRival(wanted)) {
+                    builder.expectUnchanged(Key.specPrefix(ElasticKinds.LOAD_BALANCER));
+                }
                 builder.create(ResourceMeta.first(situation.id(seed + " on " + node), name, situation.time()), wanted);
             } else if (!is.spec().equals(wanted)) {
                 builder.update(is, wanted);
@@ -80,6 +86,15 @@ public record BalancerReplicas(Resources resources, ReconcileContext situation, 
             reached |= drainer.takesRequests(spare);
         }
         return reached;
+    }
+
+    /** Returns whether another cluster may want the same port on the same worker at this moment. */
+    private boolean hasRival(LoadBalancerSpec balancer) {
+        return resources.stream(ElasticKinds.ELASTIC_CLUSTER)
+                .filter(other -> !other.id().equals(balancer.cluster()))
+                .map(other -> other.spec().definition().listener())
+                .anyMatch(other -> balancer.exclusivePorts().contains(other.port())
+                        || balancer.exclusivePorts().contains(other.tlsPort()));
     }
 
     private static boolean isStopped(@Nullable Resource<LoadBalancerSpec, NoStatus> balancer) {

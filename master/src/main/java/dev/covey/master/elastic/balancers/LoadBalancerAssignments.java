@@ -76,6 +76,9 @@ public record LoadBalancerAssignments(DispatchContext context) implements Assign
                 .setClosing(spec.isIn(Phase.CLOSING))
                 .setBackend(BackendItems.of(spec))
                 .setAccount(spec.account());
+        spec.direct()
+                .ifPresent(member ->
+                        item.getDirectBuilder().setInstance(member.instance()).setGeneration(member.generation()));
         if (!spec.listener().floatingAddress().isEmpty()) {
             item.setFloating(FloatingAddressItem.newBuilder()
                     .setAddress(spec.listener().floatingAddress())
@@ -191,7 +194,8 @@ public record LoadBalancerAssignments(DispatchContext context) implements Assign
                 members,
                 failedChecks,
                 reported.getPortsList().stream().limit(MAX_PORTS).toList(),
-                floating);
+                floating,
+                reported.getGeneration());
     }
 
     private static Health health(MemberStatus member) {

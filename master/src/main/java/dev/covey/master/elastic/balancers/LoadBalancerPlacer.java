@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,8 +45,10 @@ final class LoadBalancerPlacer {
      * inbound masquerades as a site always runs the sites' load balancers.
      *
      * @param wanted the desired specification, regardless of the worker
+     * @param homes ids of workers that get one if they can, also beside two others
      */
-    List<String> chosen(LoadBalancerSpec wanted, List<Resource<LoadBalancerSpec, NoStatus>> present) {
+    List<String> chosen(
+            LoadBalancerSpec wanted, List<Resource<LoadBalancerSpec, NoStatus>> present, Set<String> homes) {
         SiteDirectory sites = new SiteDirectory(resources);
         List<Resource<LoadBalancerSpec, NoStatus>> shared = wanted.sharesPorts() ? sites.balancers() : List.of();
         Map<String, Instant> has = new HashMap<>();
@@ -59,18 +62,23 @@ final class LoadBalancerPlacer {
         // Sites stay with the other sites, whichever cluster shares their address.
         Set<String> preferred =
                 wanted.sharesPorts() ? Set.of() : new FloatingAddresses(resources).preferredWorkers(wanted);
+        Predicate<Resource<NodeSpec, NodeStatus>> possible =
+                node -> has.containsKey(node.id()) || (serves(node) && areFree(node, together));
         List<String> usable = resources.list(CoreKinds.NODE).stream()
                 .filter(LoadBalancerPlacer::isInService)
                 .sorted(Comparator.comparing((Resource<NodeSpec, NodeStatus> n) -> !serves(n))
                         .thenComparing(n -> !preferred.contains(n.id()))
                         .thenComparing(n -> has.getOrDefault(n.id(), Instant.MAX))
+                        .thenComparing(n -> !homes.contains(n.id()))
                         .thenComparing(Resource::id))
-                .filter(node -> has.containsKey(node.id()) || (serves(node) && areFree(node, together)))
+                .filter(possible)
                 .map(Resource::id)
                 .limit(HOW_MANY)
                 .toList();
         Stream<String> required = resources.list(CoreKinds.NODE).stream()
-                .filter(node -> withInbound.contains(node.id()) && isInService(node))
+                .filter(LoadBalancerPlacer::isInService)
+                .filter(node -> withInbound.contains(node.id())
+                        || (homes.contains(node.id()) && !wanted.sharesPorts() && possible.test(node)))
                 .map(Resource::id);
         return Stream.concat(usable.stream(), required).distinct().toList();
     }

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Plans the load balancers of a single instance: one set for each of its ports that has a domain. */
@@ -57,7 +58,8 @@ public record InstanceSitePlanner(
                                         member(node, listener.instancePort()),
                                         SiteDirectory.served(domains),
                                         sites.account(domains))
-                                .withSite(SITE)));
+                                .withSite(SITE),
+                        Set.of()));
     }
 
     /** Returns how an instance's domain is served. */

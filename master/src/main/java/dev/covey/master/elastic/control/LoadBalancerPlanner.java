@@ -5,6 +5,7 @@ import dev.covey.master.elastic.balancers.BalancerDrainer;
 import dev.covey.master.elastic.balancers.BalancerReplicas;
 import dev.covey.master.elastic.balancers.SiteDirectory;
 import dev.covey.master.elastic.control.ElasticController.OwnedResources;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.ClusterSpec;
 import dev.covey.model.cluster.ClusterStatus;
@@ -46,8 +47,9 @@ record LoadBalancerPlanner(
      *
      * @param leaving ids of draining instances
      * @param gone ids of instances being deleted
+     * @param healthy ids of the instances that pass their checks
      */
-    boolean reconcile(ElasticSpec spec, Set<String> leaving, Set<String> gone) {
+    boolean reconcile(ElasticSpec spec, Set<String> leaving, Set<String> gone, Set<String> healthy) {
         ListenerSpec listener = BackendItems.withHealthHost(resources, cluster.id(), spec.listener());
         if (listener.port() == 0) {
             if (new BalancerDrainer(resources, situation.time()).closeAll(all.balancers(), builder)) {
@@ -55,6 +57,14 @@ record LoadBalancerPlanner(
             }
             return true;
         }
+        boolean directly = spec.servesDirectly() && FeatureLevel.isKnownToReach(resources.view(), 3);
+        List<Resource<InstanceSpec, InstanceStatus>> direct = all.members().stream()
+                .filter(member -> directly && !workerOf(member).isEmpty() && !gone.contains(member.id()))
+                .toList();
+        if (directly && direct.isEmpty() && all.balancers().isEmpty()) {
+            return true; // the first load balancer goes to the worker that its instance gets
+        }
+
         SiteDirectory sites = new SiteDirectory(resources);
         var domains = sites.domainsOf(cluster.id());
         List<ServedDomain> served = SiteDirectory.served(domains);
@@ -65,9 +75,25 @@ record LoadBalancerPlanner(
                         cluster.id(), node, listener, members(node, leaving, gone), served, account)
                 .withSite(site)
                 .withEarlierChecks(earlierChecks)
+                .withDirect(direct.stream()
+                        .filter(member -> workerOf(member).equals(node)
+                                && healthy.contains(member.id())
+                                && !leaving.contains(member.id()))
+                        .min(Comparator.comparing(member -> member.meta().createdAt()))
+                        .map(member -> new LoadBalancerSpec.DirectMember(
+                                member.id(), member.meta().generation())))
                 .withHoldsRequests(spec.shape() instanceof WorkloadShape.StatefulService);
         return new BalancerReplicas(resources, situation, builder)
-                .reconcile(cluster.id(), cluster.name(), all.balancers(), on);
+                .reconcile(
+                        cluster.id(),
+                        cluster.name(),
+                        all.balancers(),
+                        on,
+                        direct.stream().map(LoadBalancerPlanner::workerOf).collect(Collectors.toSet()));
+    }
+
+    private static String workerOf(Resource<InstanceSpec, InstanceStatus> member) {
+        return member.status().map(InstanceStatus::node).orElse("");
     }
 
     /** An instance is checked as its own version demands. */

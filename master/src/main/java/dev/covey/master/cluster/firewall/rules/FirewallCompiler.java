@@ -86,7 +86,9 @@ public final class FirewallCompiler {
         if (rules.stream().anyMatch(rule -> !rule.getInstanceAddress().isEmpty())) {
             rules.add(AutomaticRules.NO_PRIVATE_IPV6);
         }
-        rules.addAll(nodeSection(nodeId).isEnabled() ? nodeRules(node) : balancerRules(nodeId));
+        List<FirewallRule> own = nodeSection(nodeId).isEnabled() ? nodeRules(node) : balancerRules(nodeId);
+        rules.addAll(own);
+        rules.addAll(directRules(nodeId, own));
         rules.sort(Comparator.comparing(FirewallRule::getChain));
 
         FirewallRuleset ruleset = FirewallRuleset.newBuilder()
@@ -154,6 +156,18 @@ public final class FirewallCompiler {
         rules.add(policy);
         rules.add(section.policy(FirewallChain.NODE_OUT));
         return rules;
+    }
+
+    /** The kernel may forward a load balancer's port straight to its instance, past the node's own chain. */
+    private List<FirewallRule> directRules(String node, List<FirewallRule> own) {
+        List<FirewallRule> incoming = own.stream()
+                .filter(rule -> rule.getChain() == FirewallChain.NODE_IN)
+                .toList();
+        return automatic.balancersOn(node).stream()
+                .flatMap(balancer -> balancer.directPorts().stream())
+                .map(port -> new FirewallSource.ForwardedPort(IpProtocols.TCP, port, port, false))
+                .flatMap(port -> forPort(incoming, port, FirewallChain.PUBLISHED).stream())
+                .toList();
     }
 
     private List<FirewallRule> balancerRules(String node) {

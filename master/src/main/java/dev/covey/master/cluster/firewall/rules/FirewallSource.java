@@ -65,7 +65,8 @@ public interface FirewallSource {
             List<Integer> ports,
             List<Integer> memberPorts,
             boolean sharesPorts,
-            boolean floating) {}
+            boolean floating,
+            List<Integer> directPorts) {}
 
     /** A TCP port of a node to which every other node must be able to connect. */
     record PeerPort(String node, int port) {}
