@@ -10,7 +10,8 @@ public final class TakeOverOption {
 
     @Option(
             names = FLAG,
-            description = "Let a project take over what it has not created, or what was deployed from another place.")
+            description =
+                    "Let a project take over what it has not created, what was deployed from another place, or what runs under Compose on a worker.")
     boolean given;
 
     /** Shows what a deploy takes over, and throws unless the user agrees. */

@@ -1,6 +1,9 @@
 package dev.covey.master.wiring;
 
+import com.google.protobuf.ByteString;
 import dev.covey.master.platform.requests.NodeRequestSender;
+import dev.covey.model.elastic.ForeignApplication;
+import dev.covey.model.json.Json;
 import dev.covey.wire.request.BlockingBidiStream;
 import dev.covey.wire.server.NodeReplyListener;
 import dev.covey.wire.v1.NodeReply;
@@ -9,6 +12,7 @@ import dev.covey.wire.v1.NodeRequestInput;
 import io.grpc.stub.CallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -23,6 +27,9 @@ public final class FakeRequestWorker implements NodeRequestSender {
     /** The same for replies that depend on the node that is asked. */
     public volatile BiFunction<String, NodeRequest, List<NodeReply.Builder>> nodeSays =
             (_, request) -> says.apply(request);
+
+    /** What every worker has under Compose. */
+    public volatile ForeignApplication underCompose = new ForeignApplication(List.of(), Map.of());
 
     /** Who answers, if it is not who was asked. */
     public volatile String impostor = "";
@@ -40,8 +47,12 @@ public final class FakeRequestWorker implements NodeRequestSender {
         if (!claim.getAsBoolean()) {
             return;
         }
-        asked.add(request);
-        List<NodeReply.Builder> all = nodeSays.apply(node, request);
+        if (!request.hasFindCompose()) {
+            asked.add(request);
+        }
+        List<NodeReply.Builder> all = request.hasFindCompose()
+                ? List.of(NodeReply.newBuilder().setOutput(ByteString.copyFrom(Json.bytes(underCompose))))
+                : nodeSays.apply(node, request);
         if (all.isEmpty()) {
             return;
         }

@@ -46,6 +46,8 @@ final class AgentProducts implements AutoCloseable {
                         TaskCase.PULL,
                         TaskCase.VOLUME,
                         TaskCase.INSPECT_POOL,
+                        TaskCase.FIND_COMPOSE,
+                        TaskCase.TAKE_OVER_COMPOSE,
                         TaskCase.MIGRATION,
                         TaskCase.OPEN_CONSOLE,
                         TaskCase.ARCHIVE,

@@ -123,6 +123,15 @@ public final class EngineChoice implements DockerConnection.Connector {
         return connect(engine);
     }
 
+    /** Returns all engines of the machine, also one that has none of this node's containers. */
+    List<DockerConnection.Connector> all() {
+        return given.isPresent()
+                ? List.of(this)
+                : installed().stream()
+                        .<DockerConnection.Connector>map(engine -> () -> connect(engine))
+                        .toList();
+    }
+
     private SocketChannel connect(Engine engine) throws IOException {
         return engine == Engine.PODMAN
                 ? podman.connect()

@@ -226,9 +226,15 @@ public final class VolumeMounts implements VolumeUser {
      */
     public void fill(VolumeItem volume, TarPipes.ArchiveWriter archive) throws IOException {
         try (VolumeStore.Locks _ = store.lock(List.of(volume))) {
-            if (!isNew(volume)) {
-                return;
+            if (isNew(volume)) {
+                overwrite(volume, archive);
             }
+        }
+    }
+
+    /** Gives a volume that no container has had the content of an archive, whatever an earlier attempt has written. */
+    public void overwrite(VolumeItem volume, TarPipes.ArchiveWriter archive) throws IOException {
+        try (VolumeStore.Locks _ = store.lock(List.of(volume))) {
             String directory = mountPoint(volume).toString();
             format(volume, UNFINISHED);
             mount(volume);
@@ -308,7 +314,8 @@ public final class VolumeMounts implements VolumeUser {
         return System.getenv("INVOCATION_ID") != null && Files.isDirectory(Path.of("/run/systemd/system"));
     }
 
-    private static String[] onHost(String... command) {
+    /** Returns a command that runs in the mount namespace which the engine sees. */
+    public static String[] onHost(String... command) {
         return Stream.concat(
                         isConfined() ? Stream.of("nsenter", "--target=1", "--mount") : Stream.empty(),
                         Stream.of(command))

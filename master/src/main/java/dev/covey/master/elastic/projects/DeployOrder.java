@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  * @param pulls the images to pull, by the name of their service
  * @param images the ids of the images that need no pull, by the name of their service
  * @param rollbackTo the kept version that it repeats
+ * @param takeover what it takes over from Compose before the services start
  */
 @Copyable
 @StoredAt("sealed/project-deploy")
@@ -42,8 +43,20 @@ record DeployOrder(
         ProjectDefinition definition,
         Map<String, ImagePull> pulls,
         Map<String, String> images,
-        Optional<Integer> rollbackTo)
+        Optional<Integer> rollbackTo,
+        Optional<ComposeTakeover> takeover)
         implements DeployOrderBuilder.With {
+    /** Creates an order without a takeover. */
+    DeployOrder(
+            String id,
+            String name,
+            String source,
+            ProjectDefinition definition,
+            Map<String, ImagePull> pulls,
+            Map<String, String> images,
+            Optional<Integer> rollbackTo) {
+        this(id, name, source, definition, pulls, images, rollbackTo, Optional.empty());
+    }
 
     /**
      * Records the project and its new version, and prepares its network and its volumes.

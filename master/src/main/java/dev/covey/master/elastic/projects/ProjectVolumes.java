@@ -3,6 +3,7 @@ package dev.covey.master.elastic.projects;
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.elastic.control.ProjectVersion;
 import dev.covey.master.guests.instances.AutomaticMounts;
+import dev.covey.master.guests.instances.HostFolderRules;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.placement.TrashedVolumes;
 import dev.covey.master.guests.scheduler.VolumeRoom;
@@ -16,6 +17,7 @@ import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.elastic.ElasticKinds;
+import dev.covey.model.elastic.ProjectDefinition.ServiceDefinition;
 import dev.covey.model.elastic.ProjectDefinition.VolumeDefinition;
 import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.elastic.ProjectSpec.OwnedVolume;
@@ -220,6 +222,13 @@ record ProjectVolumes(ProjectTarget target, ChangeSequence changes) {
         long forSeed = seed.map(image -> 2 * image.spec().bytes() + VolumeSpec.MIN_FILE_SYSTEM_BYTES)
                 .orElse(0L);
         ObjectNode request = canGrow() ? Json.object() : Json.object().put("bytes", Math.max(defaultBytes, forSeed));
+        target.definition().services().stream()
+                .filter(service -> service.volumes().stream()
+                        .anyMatch(mount -> mount.volume().equals(volume.key())))
+                .flatMap(service -> ProjectDefinitions.sharers(target.definition(), service).stream())
+                .flatMap(service -> workerWithFolders(service).stream())
+                .findFirst()
+                .ifPresent(worker -> request.put("node", worker));
         request.setAll(FieldTypes.convert(volume.settings(), VolumeSettings.class));
         request.put("name", changes.freeName(GuestKinds.VOLUME, nameOf(target.name(), volume)));
         own(
@@ -227,6 +236,14 @@ record ProjectVolumes(ProjectTarget target, ChangeSequence changes) {
                 new OwnedVolume(
                         changes.add(VolumeEndpoints.declare().command("create", WriteRequest.of("", request))),
                         seed.map(Resource::id).orElse("")));
+    }
+
+    /** Returns the worker that a new service needs for its host folders. Whatever shares its volumes must follow. */
+    private Optional<String> workerWithFolders(ServiceDefinition service) {
+        return Optional.of(ProjectDefinitions.hostFolders(service))
+                .filter(folders -> !folders.isEmpty()
+                        && target.existing(changes.resources(), service.name()).isEmpty())
+                .map(folders -> new HostFolderRules(changes.resources(), folders).worker(""));
     }
 
     /**

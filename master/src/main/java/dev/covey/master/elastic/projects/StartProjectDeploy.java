@@ -19,6 +19,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.access.AccessRole;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ProjectDefinition;
 import dev.covey.model.elastic.ProjectDefinition.FileDefinition;
@@ -36,6 +37,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Checks a deploy or a rollback as its caller, and starts the operation that carries it out.
@@ -58,6 +61,8 @@ record StartProjectDeploy(
             "floatingAddress",
             "createBastion",
             "bastionImage",
+            "hostFolders",
+            "externalNetworks",
             "image");
 
     /** Returns the request to deploy a definition. */
@@ -96,10 +101,27 @@ record StartProjectDeploy(
                 project.map(Resource::id).orElseGet(context.ids()::id),
                 name,
                 source,
-                definition,
+                context.actor().scope().project().isEmpty()
+                        ? definition
+                        : definition.mapServices(service -> withOwnNetworkNames(service, name, owned, resources)),
                 pulls,
                 images,
                 Optional.empty());
+    }
+
+    /** A token for one project must not enter other projects' networks by giving its own the same name. */
+    private static ServiceDefinition withOwnNetworkNames(
+            ServiceDefinition service, String project, ProjectSpec owned, Resources resources) {
+        Set<String> granted = owned.services().values().stream()
+                .flatMap(id -> resources.get(ElasticKinds.ELASTIC_CLUSTER, id).stream())
+                .flatMap(each -> each.spec().definition().access().networkNames().stream())
+                .collect(Collectors.toSet());
+        ObjectNode settings = service.settings().deepCopy();
+        if (settings.get(ServiceRequest.NETWORK_NAMES) instanceof ArrayNode names) {
+            names.removeIf(name ->
+                    !granted.contains(name.asString("")) && !name.asString("").matches(project + "_[^_]+"));
+        }
+        return service.withSettings(settings);
     }
 
     private static String login(ServiceDefinition service, ProjectSpec owned, Resources resources) {
@@ -184,6 +206,8 @@ record StartProjectDeploy(
             throw CommandPreconditions.conflict(
                     "takes_over", String.join(" ", view.takeovers()) + " To agree, repeat the request with takeOver.");
         }
+        // It stops and reads what root has started on that worker.
+        asked.takeover().ifPresent(_ -> context.actor().require(AccessRole.ADMIN));
         ProjectOperations.requireConfirmed(context, view.destroys());
         SealedSecret sealed = seals.seal(new Key(CoreKinds.OPERATION, operation).specRow(), Json.text(asked));
         return ProjectOperations.start(
@@ -202,7 +226,11 @@ record StartProjectDeploy(
                     .collect(Collectors.toSet());
             Stream.concat(
                             outsiders(asked.definition(), asked, context.resources()),
-                            Stream.of("a volume that it has not created").filter(_ -> plan.takesVolumes()))
+                            Stream.concat(
+                                    Stream.of("a volume that it has not created")
+                                            .filter(_ -> plan.takesVolumes()),
+                                    Stream.of("the port of another service")
+                                            .filter(_ -> !plan.takenPorts().isEmpty())))
                     .filter(name -> !granted.contains(name))
                     .findFirst()
                     .ifPresent(name -> {
