@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.function.BiPredicate;
 
 /**
  * The files of a project on this machine, and the archives that are made of them. For one thread, which must close it.
@@ -35,7 +34,7 @@ final class LocalProject implements ComposeSource, AutoCloseable {
     private final Map<Path, String> named;
     private final ProjectFiles files;
     private final Map<String, String> environment;
-    private final BiPredicate<String, String> hasVolume;
+    private final DeployTarget target;
     private final Map<String, Path> archives = new HashMap<>();
     private final Map<List<Object>, String> digests = new HashMap<>();
     private Optional<Path> scratch = Optional.empty();
@@ -45,18 +44,17 @@ final class LocalProject implements ComposeSource, AutoCloseable {
      *
      * @param named the texts of the files that the user has named, by their absolute paths. The first one's directory
      *     is the project's
-     * @param hasVolume whether a project has the volume with a key
      */
     LocalProject(
             SequencedMap<Path, String> named,
             ProjectFiles files,
             Map<String, String> environment,
-            BiPredicate<String, String> hasVolume) {
+            DeployTarget target) {
         this.first = named.firstEntry().getKey();
         this.named = named;
         this.files = files;
         this.environment = environment;
-        this.hasVolume = hasVolume;
+        this.target = target;
     }
 
     @Override
@@ -132,8 +130,7 @@ final class LocalProject implements ComposeSource, AutoCloseable {
     public String archive(Path path, ArchiveUse use) {
         return digests.computeIfAbsent(List.of(path, use), _ -> {
             try {
-                return pack(
-                        Files.notExists(path) ? Files.createTempDirectory(scratch(), "empty") : permitted(path), use);
+                return pack(Files.notExists(path) ? newDirectory() : permitted(path), use);
             } catch (IOException e) {
                 throw unreadable(path, e);
             }
@@ -162,7 +159,12 @@ final class LocalProject implements ComposeSource, AutoCloseable {
 
     @Override
     public boolean hasVolume(String project, String key) {
-        return hasVolume.test(project, key);
+        return target.hasVolume(project, key);
+    }
+
+    @Override
+    public boolean isHostFolder(String project, Path path) {
+        return target.isHostFolder(project, path);
     }
 
     /** Notes what a build reads outside the project, so that the plan lists it. The engine opens these files. */
@@ -189,6 +191,11 @@ final class LocalProject implements ComposeSource, AutoCloseable {
     /** Returns a new temporary file that only the user can read. */
     Path newFile() throws IOException {
         return Files.createTempFile(scratch(), "", ".tar");
+    }
+
+    /** Returns a new temporary directory that only the user can read. */
+    Path newDirectory() throws IOException {
+        return Files.createTempDirectory(scratch(), "empty");
     }
 
     /** Images and folders are too large for /tmp, which is often in memory. */

@@ -57,6 +57,7 @@ public final class ProjectDeployer implements AutoCloseable {
 
     private final ApiClient client;
     private final OutputPrinter output;
+    private final DeployTarget target;
     private final LocalProject local;
     private final ComposeProject.Translation project;
     private final String source;
@@ -81,7 +82,8 @@ public final class ProjectDeployer implements AutoCloseable {
         this.client = client;
         this.output = output;
         this.source = source(texts.firstEntry().getKey());
-        this.local = new LocalProject(texts, files, choices.environment(), (name, key) -> hasVolume(client, name, key));
+        this.target = new DeployTarget(client);
+        this.local = new LocalProject(texts, files, choices.environment(), target);
         try {
             this.project = ComposeProject.translate(local, List.copyOf(texts.keySet()), choices.name());
             requireNone(project.errors(), output);
@@ -158,19 +160,6 @@ public final class ProjectDeployer implements AutoCloseable {
                     + CellFormatter.safe(real.toString());
         } catch (IOException e) {
             throw new CliException(ExitCode.USAGE, "The project's directory cannot be read: " + e.getMessage());
-        }
-    }
-
-    private static boolean hasVolume(ApiClient client, String project, String key) {
-        try {
-            return Api.Project.of(client.get(ApiRequests.of("projects", project))).volumes().stream()
-                    .anyMatch(volume ->
-                            volume.key().equals(key) && !volume.nodeName().isEmpty());
-        } catch (CliException e) {
-            if (e.exit() != ExitCode.NOT_FOUND) {
-                throw e;
-            }
-            return false;
         }
     }
 
@@ -274,9 +263,9 @@ public final class ProjectDeployer implements AutoCloseable {
 
     private void buildAll(ProjectUploader uploader) {
         if (!builds.isEmpty()) {
-            ImageBuilder builder = new ImageBuilder(local);
+            ImageBuilder builder = new ImageBuilder(local, target.layers(project.name()));
             builds.forEach((service, build) -> built.computeIfAbsent(build.withoutPull(), _ -> {
-                ImageBuilder.BuiltImage image =
+                ImageUnpacker.BuiltImage image =
                         builder.build(project.name() + "-" + service, build, plan.architecture());
                 uploader.image(service, image);
                 return image.configuration().digest();

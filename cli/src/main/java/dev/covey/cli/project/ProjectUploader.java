@@ -4,7 +4,7 @@ import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ImageFile;
 import dev.covey.cli.output.OutputPrinter;
-import dev.covey.cli.project.ImageBuilder.UploadFile;
+import dev.covey.cli.project.ImageUnpacker.UploadFile;
 import dev.covey.model.PluralForms;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +21,7 @@ record ProjectUploader(ApiClient client, String project, OutputPrinter output) {
         var _ = send(new UploadFile(digest, file), new Api.ProjectUploadRequest(), List.of());
     }
 
-    void image(String service, ImageBuilder.BuiltImage image) {
+    void image(String service, ImageUnpacker.BuiltImage image) {
         var request = new Api.ProjectUploadRequest()
                 .service(service)
                 .layers(image.layers().stream()

@@ -27,7 +27,7 @@ final class FileWritesTest {
                     """,
             "scratch files, which nothing reads after a restart",
             """
-                    ArchiveProgram ArchiveTasks ArchiveWorkspace ImageExporter RegistryPulls
+                    ArchiveProgram ArchiveTasks ArchiveWorkspace ImageExporter ImageUnpacker RegistryPulls
                     InstanceArchives BackupLayers ResticRepository BackupChains RootCopy RootFiles RootUpdate
                     ArrivingContainer ContainerFiles ContainerSnapshot RootSender
                     ContainerRoots CloudInitSeed RootDiskExporter VolumeMounts
@@ -43,12 +43,12 @@ final class FileWritesTest {
                     QemuMachine DnsmasqProcess HostsFiles ManagedDaemon ProcessWatchdog
                     WatchdogFeed DirectoryLock PackageBuilder HealthServer EmbeddedHttpServer
                     SocketDirectory EtcdProcess PeerLink LogArchive KeptLog LogSegment
-                    VersionSwitch
+                    VersionSwitch HostFolderMounts
                     """,
             "deletes copies that nothing uses",
             "QemuEngine",
             "the kernel's settings in /proc and /sys",
-            "KernelSettings ControlGroups IdMappedMount");
+            "KernelSettings ControlGroups IdMappedMount MemoryPool");
 
     /** Patterns of the members that change files, by their class. */
     private static final Map<String, String> WRITES = Map.of(

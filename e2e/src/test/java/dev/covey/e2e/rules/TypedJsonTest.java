@@ -39,8 +39,10 @@ final class TypedJsonTest {
             "InstanceOutputPrinter LogPrinter",
             "the parameters of an operation, which are a map",
             "OperationCommands OperationFollower",
-            "the output of qemu-img",
-            "DiskSource",
+            "the output of qemu-img or a container engine",
+            "DiskSource ImageUnpacker",
+            "the fields that a template names",
+            "FieldTemplate",
             "its own document",
             "PlanText ApplyReport");
 
@@ -53,7 +55,7 @@ final class TypedJsonTest {
             RecoverCommand SupportBundle SupportBundleCommand UserCommands WelcomeBanner LocalWorkloadCommands
             """,
             "an answer with one more field for -o json", "BackupListCommand FirewallCommands NodeCommands StatusReport",
-            "Xray's configuration", "DemoVpnApp");
+            "Xray's or an image's configuration", "DemoVpnApp ImageUnpacker");
 
     @Test
     void onlyTheListedClassesReadAFieldByAString() {

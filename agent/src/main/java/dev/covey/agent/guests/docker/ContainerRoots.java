@@ -123,6 +123,13 @@ public record ContainerRoots(DockerConnection access, String repository, Contain
                 .open());
     }
 
+    /** Like {@link #openRoot}, but may leave out what is outside a directory. */
+    InputStream openWith(String instance, String directory) throws IOException {
+        Optional<LayerDirectories> layers = LayerDirectories.of(access.inspect(instance));
+        Optional<InputStream> empty = layers.isPresent() ? layers.get().archiveIfEmpty(directory) : Optional.empty();
+        return empty.isPresent() ? empty.get() : openRoot(instance);
+    }
+
     /** In an archive of a directory, Podman gives all files to the container's user. */
     private static void readOwner(Path volume, String name, TarArchiveEntry entry) {
         try {

@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.docker;
 
+import dev.covey.agent.guests.volumes.TarPipes;
 import dev.covey.agent.guests.volumes.VolumeMounts;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.wire.v1.InstanceItem;
@@ -131,14 +132,16 @@ record VolumeFiller(ContainerRoots roots, VolumeMounts mounts, DeclaredVolumes d
      * files.
      */
     private void copy(String source, String mountedAt, VolumeItem volume) throws IOException {
-        mounts.fill(volume, out -> {
+        mounts.fill(volume, archiveOf(mounts, source, volume.getPath().substring(mountedAt.length())));
+    }
+
+    /** Returns what archives a directory below a source, such as {@code /data}, or all of it for an empty one. */
+    static TarPipes.ArchiveWriter archiveOf(VolumeMounts mounts, String source, String directory) {
+        return out -> {
             try (TarArchiveOutputStream to = ContainerRoots.tarTo(out)) {
-                mounts.tar()
-                        .read(
-                                source,
-                                files -> copyDirectory(files, volume.getPath().substring(mountedAt.length()), to));
+                mounts.tar().read(source, files -> copyDirectory(files, directory, to));
             }
-        });
+        };
     }
 
     /**
@@ -148,7 +151,7 @@ record VolumeFiller(ContainerRoots roots, VolumeMounts mounts, DeclaredVolumes d
     private boolean copyFromRoot(String instance, VolumeItem volume, Path part) throws IOException {
         try {
             boolean matters;
-            try (InputStream files = roots.openRoot(instance);
+            try (InputStream files = roots.openWith(instance, volume.getPath());
                     TarArchiveOutputStream to = ContainerRoots.createTar(part)) {
                 matters = copyDirectory(files, volume.getPath(), to);
             }

@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives the engine the images of the containers that would fail over to this worker. One thread steps it. */
+/**
+ * Gives the engine the images of the containers that would fail over to this worker, or that a deploy will start here.
+ * One thread steps it.
+ */
 public final class StandbyImages implements StepLoop.Step {
 
     private static final String PREFIX = "standby/";
@@ -81,7 +84,7 @@ public final class StandbyImages implements StepLoop.Step {
                     ? Optional.of(RECHECK_INTERVAL)
                     : Optional.empty();
         } catch (InstanceException e) {
-            LOG.warn("cannot get image {} ready for a failover: {}", image.getImage(), e.getMessage());
+            LOG.warn("cannot get image {} ready: {}", image.getImage(), e.getMessage());
             return Optional.of(RETRY_INTERVAL);
         }
     }

@@ -1,6 +1,7 @@
 package dev.covey.master.elastic.projects;
 
 import dev.covey.master.guests.images.ImageConfiguration;
+import dev.covey.master.guests.instances.HostFolderRules;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.BlobChunks;
 import dev.covey.master.platform.api.CommandExecutor;
@@ -55,6 +56,14 @@ record ProjectUploads(CommandExecutor executor, BlobStore blobs) {
      */
     record ProjectUploadView(List<String> missing) {}
 
+    /**
+     * What the cluster has for a deploy of one project.
+     *
+     * @param layers Those of the images that were built for it.
+     * @param hostFolders The folders that administrators have allowed on workers.
+     */
+    record ProjectInputsView(List<ImageBlob> layers, List<String> hostFolders) {}
+
     /** The number of bytes of a file that have arrived. */
     record ProjectUploadProgressView(long arrived) {}
 
@@ -88,6 +97,18 @@ record ProjectUploads(CommandExecutor executor, BlobStore blobs) {
                     new Key(GuestKinds.IMAGE, meta.id()),
                     "name " + meta.name());
         });
+    }
+
+    ApiResponse inputs(ApiCall call) {
+        Resources resources = executor.reader().local();
+        List<ImageBlob> layers = resources.stream(GuestKinds.IMAGE)
+                .filter(image -> image.spec().complete()
+                        && call.variable("project").equals(image.meta().labels().get(ProjectSpec.UPLOAD_LABEL)))
+                .flatMap(image -> image.spec().layers().stream())
+                .distinct()
+                .filter(layer -> blobs.find(layer.digest()).isPresent())
+                .toList();
+        return ApiResponse.json(new ProjectInputsView(layers, HostFolderRules.allowed(resources)));
     }
 
     ApiResponse announce(ApiCall call) {
