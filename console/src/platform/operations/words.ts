@@ -11,6 +11,7 @@ export const MASTER_SWAPS: readonly string[] = ["master-swap", "master-stand-in"
 
 const PROJECT_VERBS: Readonly<Record<string, string>> = {
   "project-deploy": "Deploy",
+  "project-late-rollback": "Roll back",
   "project-backup": "Back up",
   "project-restore": "Restore",
   "project-in-place-restore": "Restore",

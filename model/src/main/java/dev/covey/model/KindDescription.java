@@ -24,9 +24,9 @@ public record KindDescription(
      * A field of the resource, as it is printed.
      *
      * <p>In a template, {@code {path}} stands for a field, {@code {path:capacity}} for one in a {@link ValueFormat} or
-     * in {@code percent}, {@code {path:words}} for a list with spaces, and {@code {path:on/off}} for one of two words.
-     * Text in square brackets is left out if a field in it is empty. A template whose fields are all empty is empty, or
-     * stands for what follows a {@code |} in it.
+     * in {@code percent}, {@code {path:words}} for a list with spaces, {@code {path:size}} for the limits in an object,
+     * and {@code {path:on/off}} for one of two words. Text in square brackets is left out if a field in it is empty. A
+     * template whose fields are all empty is empty, or stands for what follows a {@code |} in it.
      *
      * @param field its path, such as {@code status.state}; in a list, that field of each item; empty for the resource
      * @param template prints a field that is an object; empty for other fields

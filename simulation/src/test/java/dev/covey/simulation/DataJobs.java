@@ -4,6 +4,7 @@ import dev.covey.master.cluster.upgrade.NodeRebootClient;
 import dev.covey.master.cluster.upgrade.RebootJob;
 import dev.covey.master.elastic.ElasticProduct;
 import dev.covey.master.elastic.clusters.RolloutJob;
+import dev.covey.master.elastic.projects.LateRollbackJob;
 import dev.covey.master.elastic.projects.ProjectBackupJob;
 import dev.covey.master.elastic.projects.ProjectControlJob;
 import dev.covey.master.elastic.projects.ProjectDeleteJob;
@@ -68,6 +69,7 @@ final class DataJobs implements AutoCloseable {
         var backups = new BackupServices(new ImageReceiver(broker, steps, blobs), seals, clock, tasks, thread::pause);
         List<OperationJob> all = new ArrayList<>(List.of(
                 deploys,
+                new LateRollbackJob(deploys),
                 new ProjectDeleteJob(steps, thread::pause),
                 new ProjectControlJob(ProjectControlJob.Action.STOP, steps, seals, clock, thread::pause),
                 new ProjectControlJob(ProjectControlJob.Action.RESTART, steps, seals, clock, thread::pause),

@@ -47,6 +47,8 @@ import dev.covey.master.elastic.openstack.StackController;
 import dev.covey.master.elastic.openstack.StackEffect;
 import dev.covey.master.elastic.openstack.StackEffectHandler;
 import dev.covey.master.elastic.openstack.StackReconciler;
+import dev.covey.master.elastic.projects.LateRollbackJob;
+import dev.covey.master.elastic.projects.NextImageAssignments;
 import dev.covey.master.elastic.projects.ProjectBackup;
 import dev.covey.master.elastic.projects.ProjectBackupJob;
 import dev.covey.master.elastic.projects.ProjectControlJob;
@@ -150,6 +152,7 @@ public record ElasticProduct() implements Product {
                 new ElasticWorkerController(),
                 new ImagePruner(),
                 new UnsizedVolumeController(context.secrets().unsealer()),
+                new OperationScheduler(new LateRollbackJob.Trigger()),
                 new StackController(),
                 new OperationScheduler(new DomainCertificateOrders()));
         var stacks = new StackEffectHandler(
@@ -163,7 +166,10 @@ public record ElasticProduct() implements Product {
     public void addTo(DispatchBuilder dispatch) {
         dispatch.add((context, addresses) -> {
             addresses.add(new BalancerPorts());
-            return List.of(new LoadBalancerAssignments(context), new MemberPortAssigner(context));
+            return List.of(
+                    new LoadBalancerAssignments(context),
+                    new MemberPortAssigner(context),
+                    new NextImageAssignments(context));
         });
     }
 
@@ -178,6 +184,7 @@ public record ElasticProduct() implements Product {
         var projects = new ProjectDeployJob(pull, rollout, jobs.steps(), jobs.seals());
         return List.of(
                 projects,
+                new LateRollbackJob(projects),
                 new ProjectDeleteJob(jobs.steps(), TaskRunner::pause),
                 new ProjectControlJob(
                         ProjectControlJob.Action.STOP, jobs.steps(), jobs.seals(), jobs.clock(), TaskRunner::pause),

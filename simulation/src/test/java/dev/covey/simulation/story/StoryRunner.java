@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Plays a script. Its first lines say what there is: {@code masters A…}, {@code workers A…}, {@code route NAME},
  * {@code inbound NAME on WORKER [route NAME]}, {@code user NAME …}, {@code instance NAME class CLASS}, {@code volume
- * NAME of INSTANCE on WORKER replica WORKER}, {@code image NAME [crashes] [volume PATH]}, {@code repository NAME
+ * NAME of INSTANCE on WORKER replica WORKER}, {@code image NAME [crashes [late]] [volume PATH]}, {@code repository NAME
  * [hourly-from TIME]}. Then come lines {@code at TIME VERB…} in the order of time, and {@code end TIME}. Empty lines
  * and those that begin with {@code #} are passed over. For one thread; used once.
  */
@@ -87,6 +87,7 @@ public final class StoryRunner {
                                 line.at(1),
                                 new SimulatedImages.Behavior(
                                         line.has("crashes"),
+                                        line.has("late"),
                                         line.after("volume").stream().toList()));
             case "repository" ->
                 simulation().repository(line.at(1), line.after("hourly-from").map(ScriptLine::duration));

@@ -50,6 +50,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     /** Just before it must have happened. */
     private static final Duration GRACE = SingletonTimeouts.STOP_MARGIN.minusMillis(1);
 
+    private static final Duration LATE_CRASH_AFTER = Duration.ofSeconds(7);
     private static final Duration CRASH_AFTER = Duration.ofMillis(500);
 
     private final String machine;
@@ -361,7 +362,10 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
         volumes.open(instance);
         crashed.remove(instance.getId());
         if (volumes.crashes(instance)) {
-            scheduler.after(CRASH_AFTER, machine + " engine", () -> crash(instance.getId()));
+            scheduler.after(
+                    volumes.crashesLate(instance) ? LATE_CRASH_AFTER : CRASH_AFTER,
+                    machine + " engine",
+                    () -> crash(instance.getId()));
         }
         evaluate();
     }

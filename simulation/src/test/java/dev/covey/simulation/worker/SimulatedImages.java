@@ -29,9 +29,14 @@ public final class SimulatedImages {
      * What the containers of an image do.
      *
      * @param crashes whether they exit with 1 soon after each start, without having written anything
+     * @param late whether they pass their checks before that
      * @param volumes the paths of the image's VOLUMEs
      */
-    public record Behavior(boolean crashes, List<String> volumes) {
+    public record Behavior(boolean crashes, boolean late, List<String> volumes) {
+        public Behavior(boolean crashes, List<String> volumes) {
+            this(crashes, false, volumes);
+        }
+
         /** They keep running, and the image has no VOLUME. */
         public static final Behavior PLAIN = new Behavior(false, List.of());
     }

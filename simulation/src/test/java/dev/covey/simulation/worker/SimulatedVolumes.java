@@ -132,6 +132,10 @@ public final class SimulatedVolumes {
                 .map(volume -> "Waiting for volume '%s'.".formatted(volume.getName()));
     }
 
+    boolean crashesLate(InstanceItem instance) {
+        return images.of(instance).late();
+    }
+
     boolean crashes(InstanceItem instance) {
         return images.of(instance).crashes();
     }

@@ -26,6 +26,9 @@ public final class LoadBalancerReconciler implements StepLoop.Step {
     private static final Duration SUSPICIOUS_POLL_INTERVAL = Duration.ofMillis(250);
     private static final Duration IDLE = Duration.ofSeconds(30);
 
+    /** For this long after a change, a member that is down is probably starting, and a deploy waits for it. */
+    private static final Duration EAGER = Duration.ofSeconds(10);
+
     private final DesiredState desired;
     private final LoadBalancerDriver driver;
     private final Optional<FloatingAddressDriver> floating;
@@ -33,6 +36,9 @@ public final class LoadBalancerReconciler implements StepLoop.Step {
 
     /** The ports that each load balancer had when it last served. */
     private final Map<String, List<Integer>> bound = new HashMap<>();
+
+    private Map<String, BalancerItem> previous = Map.of();
+    private long changedAt;
 
     /** Creates a reconciler that holds no floating addresses. */
     public LoadBalancerReconciler(DesiredState desired, LoadBalancerDriver driver, StatusReporter report) {
@@ -71,7 +77,13 @@ public final class LoadBalancerReconciler implements StepLoop.Step {
         wanted.values().forEach(one -> statuses.put(PREFIX + one.getId(), serve(one)));
         floating.ifPresent(addresses -> addresses.claim(wanted.values(), statuses, PREFIX));
         report.items(PREFIX, statuses);
-        Duration pause = driver.suspectsMember() ? SUSPICIOUS_POLL_INTERVAL : POLL_INTERVAL;
+        changedAt = wanted.equals(previous) ? changedAt : now;
+        previous = wanted;
+        boolean awaited = now - changedAt < EAGER.toNanos()
+                && statuses.values().stream()
+                        .flatMap(status -> status.getMembersList().stream())
+                        .anyMatch(member -> !member.getUp());
+        Duration pause = driver.suspectsMember() || awaited ? SUSPICIOUS_POLL_INTERVAL : POLL_INTERVAL;
         return wanted.isEmpty() ? IDLE : pause;
     }
 

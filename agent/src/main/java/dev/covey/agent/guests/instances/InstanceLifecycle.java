@@ -45,7 +45,9 @@ final class InstanceLifecycle {
 
     /** Returns whether the next step should come soon. */
     boolean isBusy() {
-        return memory.call.isPending() || memory.awaited() == LifecycleMemory.Awaited.PREDECESSOR;
+        return memory.call.isPending()
+                || memory.awaited() == LifecycleMemory.Awaited.PREDECESSOR
+                || (memory.state() == RunState.RUNNING && memory.health.isEager());
     }
 
     boolean awaitsImage() {

@@ -124,7 +124,8 @@ public record BalancerDrainer(Resources resources, Instant time) {
     }
 
     /**
-     * Returns the names of the ready workers whose load balancer for this cluster is in service but serves no instance.
+     * Returns the names of the ready workers whose load balancer for this cluster is in service, but serves no instance
+     * or has yet to apply its last change.
      */
     public static List<String> workersNotServing(Resources resources, String cluster) {
         return resources.list(ElasticKinds.LOAD_BALANCER).stream()
@@ -132,7 +133,8 @@ public record BalancerDrainer(Resources resources, Instant time) {
                         && each.spec().drain().isEmpty()
                         && isReady(resources, each.spec().node()))
                 .filter(each -> ObservedBalancer.of(resources.view(), each.id())
-                        .filter(ObservedBalancer::hasHealthyMember)
+                        .filter(report -> report.hasHealthyMember()
+                                && report.generation() >= each.meta().generation())
                         .isEmpty())
                 .map(each ->
                         resources.require(CoreKinds.NODE, each.spec().node()).name())

@@ -157,39 +157,30 @@ public record ElasticClusterApi(CommandExecutor executor, ElasticClusterHandler 
                                 .flatMap(ElasticSpec::bastion)
                                 .map(ElasticSpec.Bastion::image)
                                 .orElse(""));
-        InstanceKind.references((target, id) -> kind.refersTo(
-                        target,
-                        spec -> ElasticSpec.of(spec)
-                                .map(ElasticSpec::member)
-                                .map(id)
-                                .orElse(""))
-                .refersTo(
-                        target,
-                        (cluster, resources) -> rollbackTemplate(cluster.id(), resources)
-                                .map(id)
-                                .orElse("")));
+        InstanceKind.references((target, id) -> kind.refersToAll(
+                target,
+                (cluster, resources) -> templates(cluster, resources)
+                        .map(id)
+                        .filter(each -> !each.isEmpty())
+                        .toList()));
         kind.refersToAll(
                 GuestKinds.IMAGE,
-                (cluster, resources) -> Stream.of(
-                                ElasticSpec.of(cluster.spec()).map(ElasticSpec::member),
-                                rollbackTemplate(cluster.id(), resources))
-                        .flatMap(template -> template.flatMap(InstanceSpec::onWorker).stream())
+                (cluster, resources) -> templates(cluster, resources)
+                        .flatMap(template -> template.onWorker().stream())
                         .flatMap(WorkerInstanceSpec::images)
                         .toList());
         kind.refersToAll(
                 GuestKinds.SECRET,
-                (cluster, resources) -> Stream.of(
-                                ElasticSpec.of(cluster.spec()).map(ElasticSpec::member),
-                                rollbackTemplate(cluster.id(), resources))
-                        .flatMap(Optional::stream)
+                (cluster, resources) -> templates(cluster, resources)
                         .flatMap(template -> SecretBindings.ids(template).stream())
                         .toList());
     }
 
-    private static Optional<InstanceSpec> rollbackTemplate(String cluster, Resources resources) {
-        return ElasticState.of(resources.view(), cluster)
-                .flatMap(ElasticState::proven)
-                .map(proven -> proven.member());
+    /** Returns a cluster's template, and those that a rollback may still need. */
+    private static Stream<InstanceSpec> templates(Resource<ClusterSpec, ClusterStatus> cluster, Resources resources) {
+        return Stream.concat(
+                ElasticSpec.of(cluster.spec()).map(ElasticSpec::member).stream(),
+                ElasticState.of(resources.view(), cluster.id()).stream().flatMap(ElasticState::keptTemplates));
     }
 
     /** Documents the three ways to add a cluster: with an image, a server or a link. */

@@ -37,7 +37,7 @@ public record RolloutJob(NodeRequestBroker broker, Clock clock, InstantSource ti
         implements OperationJob {
 
     private static final String WAIT = "Wait for healthy instances";
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private static final Duration BALANCERS_TIMEOUT = Duration.ofSeconds(60);
 

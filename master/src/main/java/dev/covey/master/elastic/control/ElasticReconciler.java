@@ -118,10 +118,10 @@ final class ElasticReconciler {
         if (stopped.isPresent()) {
             return save(stopped.get(), Optional.empty());
         }
-        Optional<String> predecessor = inPlace.predecessor();
-        if (predecessor.isPresent()) {
+        Optional<String> occupant = inPlace.predecessor();
+        if (occupant.isPresent()) {
             String why =
-                    "It waits until '%s', whose service is deleted, has left its volume.".formatted(predecessor.get());
+                    "It waits until '%s', whose service is deleted, has left its volume.".formatted(occupant.get());
             return save(
                     before.withStatus(new ClusterStatus(ClusterStatus.State.PROVISIONING, why, List.of())),
                     Optional.empty());
@@ -147,9 +147,10 @@ final class ElasticReconciler {
                 new InternalClients(all, before.drains(), loads).applyTo(observedMembers.members());
         Optional<ClusterVersion.Failure> failure =
                 new FailureDetector(spec, before, resources, context.time()).detect(members);
-        if (failure.isPresent() && before.proven().isPresent()) {
-            if (!mayBeOlderThanData(before.proven().get(), members)) {
-                return save(rollBack(failure.get().message()), failure);
+        Optional<Version> predecessor = before.predecessorOf(spec.version());
+        if (failure.isPresent() && predecessor.isPresent()) {
+            if (!mayBeOlderThanData(predecessor.get(), members)) {
+                return save(rollBack(predecessor.get(), members, failure.get().message()), failure);
             }
             failure = failure.map(cause -> new ClusterVersion.Failure(
                     cause.message() + " " + ClusterVersion.NOT_ROLLED_BACK, cause.instance(), cause.node()));
@@ -209,43 +210,40 @@ final class ElasticReconciler {
         Version wanted = new Version(spec.version(), spec.member());
         SpreadRebalancer.Result spread =
                 new SpreadRebalancer(resources, spec, members, context.time()).next(before.spread(), sized.size());
-        ReplicaPlanner.Steps steps = inPlace.restrict(steps(sized.size(), members, refused, spread.state()));
-        Set<String> removed = steps.remove().stream().limit(most).collect(Collectors.toUnmodifiableSet());
+        VersionWatch watch = new VersionWatch(spec, before, sized.size(), members, resources, context.time());
+        ReplicaPlanner.Steps steps = inPlace.restrict(steps(watch, refused, spread.state()));
+        Set<String> standingBy = watch.standingBy();
+        Set<String> removed = steps.remove().stream()
+                .filter(id -> !standingBy.contains(id))
+                .limit(most)
+                .collect(Collectors.toUnmodifiableSet());
         all.members().stream().filter(m -> removed.contains(m.id())).forEach(builder::delete);
         members.stream()
                 .filter(m -> steps.leave().contains(m.id()) && m.isOverdue(spec.lifecycle(), context.time()))
                 .limit(most)
                 .forEach(m -> event(
                         Severity.NOTICE, "instance_replaced", DeadlineNotice.missed(name(m), m, spec.lifecycle())));
-        int fresh = Math.min(steps.make(), most);
-        int again = Math.min(steps.again(), most - fresh);
-        // Until the release command has succeeded, the cluster grows with the previous version or not at all.
-        int last = blocked
-                ? before.proven()
-                        .map(proven -> createInstances(fresh, proven, before.last()))
-                        .orElse(before.last())
-                : createInstances(again, before.proven().orElse(wanted), createInstances(fresh, wanted, before.last()));
+        int last = createInstances(steps, most, wanted, blocked);
         Map<String, Instant> leaving = leaving(members, steps.leave(), removed);
         Set<String> outOfService = new HashSet<>(leaving.keySet());
         outOfService.addAll(drains.state().suspended().keySet());
         boolean reached = !(spec.shape() instanceof WorkloadShape.Application)
                 || new LoadBalancerPlanner(cluster, resources, all, context, builder)
-                        .reconcile(spec, outOfService, removed);
-        ElasticStatusBuilder statusBuilder = new ElasticStatusBuilder(
-                spec, sized.size(), wanted.number(), members, before.status().state(), resources);
-        Optional<HealthCheckState> healthCheck = new HealthCheckGuard(spec, before, observed, context.time()).next();
-        List<String> warnings = Stream.of(
-                        RollbackNotice.warning(healthCheck.flatMap(HealthCheckState::undone), context.time()),
-                        RollbackNotice.warning(refusal, context.time()),
-                        spread.warning(),
-                        new SiteDirectory(resources).warning(cluster))
-                .flatMap(Optional::stream)
+                        .reconcile(spec, outOfService, removed, healthy(members));
+        List<ElasticMember> after = members.stream()
+                .map(m -> watch.isServing() && steps.leave().contains(m.id()) ? m.asLeaving(context.time()) : m)
                 .toList();
+        ElasticStatusBuilder statusBuilder = new ElasticStatusBuilder(
+                spec, sized.size(), wanted.number(), after, before.status().state(), resources);
+        Optional<Version> proven =
+                statusBuilder.isDone() && !blocked && watch.works() ? Optional.of(wanted) : before.proven();
+        Optional<HealthCheckState> healthCheck = new HealthCheckGuard(spec, before, observed, context.time()).next();
+        List<String> warnings = warnings(healthCheck, refusal, spread);
         return new ElasticState(
                 sized.size(),
                 sized.decisions(),
                 last,
-                statusBuilder.isDone() && !blocked && isSteady(members) ? Optional.of(wanted) : before.proven(),
+                proven,
                 refused,
                 leaving,
                 seen(members, removed),
@@ -263,25 +261,39 @@ final class ElasticReconciler {
                 before.release(),
                 jobs.reconcile(before.nextRun()),
                 before.progress(),
-                healthCheck);
+                healthCheck,
+                watch.fallback().filter(_ -> proven.map(Version::number).equals(Optional.of(spec.version()))));
     }
 
-    /** An update in place has no old instance whose removal would wait for {@code minReady}. */
-    private boolean isSteady(List<ElasticMember> members) {
-        return switch (spec.shape()) {
-            case WorkloadShape.StatelessService _ -> hasSteady(members, 0);
-            case WorkloadShape.StatefulService _ ->
-                hasSteady(members, before.proven().isPresent() ? spec.rollout().minReady() : 0);
-            case WorkloadShape.Job _, WorkloadShape.CloudServers _, WorkloadShape.VpnWorkers _ -> true;
-        };
+    /** Until the release command has succeeded, the cluster grows with the previous version or not at all. */
+    private int createInstances(ReplicaPlanner.Steps steps, int most, Version wanted, boolean blocked) {
+        int fresh = Math.min(steps.make(), most);
+        int again = Math.min(steps.again(), most - fresh);
+        return blocked
+                ? before.proven()
+                        .map(previous -> createInstances(fresh, previous, before.last()))
+                        .orElse(before.last())
+                : createInstances(again, before.proven().orElse(wanted), createInstances(fresh, wanted, before.last()));
     }
 
-    private boolean hasSteady(List<ElasticMember> members, int readySeconds) {
+    private List<String> warnings(
+            Optional<HealthCheckState> healthCheck,
+            Optional<ElasticState.Refusal> refusal,
+            SpreadRebalancer.Result spread) {
+        return Stream.of(
+                        RollbackNotice.warning(healthCheck.flatMap(HealthCheckState::undone), context.time()),
+                        RollbackNotice.warning(refusal, context.time()),
+                        spread.warning(),
+                        new SiteDirectory(resources).warning(cluster))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static Set<String> healthy(List<ElasticMember> members) {
         return members.stream()
-                .anyMatch(member -> member.version() == spec.version()
-                        && member.seen().isSteady(context.time())
-                        && member.hasBeen(
-                                ElasticState.Presence.HEALTHY, Duration.ofSeconds(readySeconds), context.time()));
+                .filter(ElasticMember::isHealthy)
+                .map(ElasticMember::id)
+                .collect(Collectors.toSet());
     }
 
     /** Adds what the cluster is waiting for: the release command, or the deadline of an instance. */
@@ -305,27 +317,35 @@ final class ElasticReconciler {
         return resources.require(GuestKinds.INSTANCE, member.id()).name();
     }
 
-    private ReplicaPlanner.Steps steps(int size, List<ElasticMember> members, int refused, SpreadState spread) {
+    private ReplicaPlanner.Steps steps(VersionWatch watch, int refused, SpreadState spread) {
         Duration drain = spec.listener().drainTimeout();
         Predicate<ElasticMember> mustGo = m -> m.version() == refused || spread.isMoving(m.id());
         // An old value may have leaked or stopped working, so a lazy cluster does not keep it either.
         boolean rotated = all.members().stream().anyMatch(m -> SecretBinding.isRotated(m.spec(), spec.member()));
         RolloutPolicy wanted = rotated ? spec.rollout().withMode(RolloutPolicy.Mode.ROLLING) : spec.rollout();
-        RolloutPolicy rollout = ReleasePlanner.blocks(spec, before) ? wanted.paused() : wanted;
-        return new ReplicaPlanner(size, spec.version(), rollout, drain, spec.lifecycle(), context.time(), resources)
-                .next(members.stream()
+        RolloutPolicy rollout = ReleasePlanner.blocks(spec, before) ? wanted.paused() : watch.pace(wanted);
+        return new ReplicaPlanner(
+                        watch.size(), spec.version(), rollout, drain, spec.lifecycle(), context.time(), resources)
+                .next(watch.members().stream()
                         .map(m -> mustGo.test(m) ? m.asDisplaced() : m)
                         .toList());
     }
 
-    /** Makes the last proven version the wanted one. The next pass replaces the failed instances. */
-    private ElasticState rollBack(String message) {
-        Version proven = before.proven().orElseThrow();
+    /**
+     * Makes the last working version the wanted one, with its instances that stand by. The next pass replaces the
+     * failed ones.
+     */
+    private ElasticState rollBack(Version proven, List<ElasticMember> members, String message) {
         ElasticSpec restored = spec.rolledBack(proven.number(), withPresentData(proven.member()))
                 .withListener(versions.withCheckOf(proven.number(), listenerOf(proven)));
         builder.update(cluster, new ElasticClusterSpec(restored));
         event(Severity.WARNING, "rollout_given_up", "'%s': %s".formatted(cluster.name(), message));
-        return before.rolledBack(spec.version(), new ElasticState.Refusal(context.time(), message));
+        Map<String, Instant> leaving = new HashMap<>(before.leaving());
+        members.stream()
+                .filter(member -> before.hasProven(spec.version()) && member.version() == proven.number())
+                .forEach(member -> leaving.remove(member.id()));
+        return before.withLeaving(leaving)
+                .rolledBack(spec.version(), new ElasticState.Refusal(context.time(), message));
     }
 
     /** An earlier version runs on the data of today. */

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides whether the current version of an elastic cluster has failed. A version that has once been healthy never
- * fails.
+ * Decides whether the current version of an elastic cluster has failed. A version that works never fails, once its
+ * {@link VersionWatch} is over.
  *
  * @param state before this pass
  */
@@ -33,10 +33,10 @@ record FailureDetector(ElasticSpec spec, ElasticState state, Resources resources
      * Returns why the version has failed: its release command has, or it has no healthy instance and one is hopeless.
      */
     Optional<ClusterVersion.Failure> detect(List<ElasticMember> members) {
-        if (state.hasProven(spec.version())) {
+        if (state.hasProven(spec.version()) && state.fallback().isEmpty()) {
             return Optional.empty();
         }
-        Optional<InstanceSpec> restored = state.proven().map(ElasticState.Version::member);
+        Optional<InstanceSpec> restored = state.predecessorOf(spec.version()).map(ElasticState.Version::member);
         Optional<JobRun> release = state.failedRelease(spec.version());
         if (release.isPresent()) {
             return release.map(run -> new ClusterVersion.Failure(
@@ -71,7 +71,7 @@ record FailureDetector(ElasticSpec spec, ElasticState state, Resources resources
             return Optional.of("its instances did not answer within " + DeadlineNotice.startup(spec.lifecycle()));
         }
         // A database restarts with its new password at the same time, and a roll-back would keep the old one.
-        boolean rotated = state.proven()
+        boolean rotated = state.predecessorOf(spec.version())
                 .filter(proven -> SecretBinding.isRotated(proven.member(), spec.member()))
                 .isPresent();
         int crashes = member.seen().crashCount();

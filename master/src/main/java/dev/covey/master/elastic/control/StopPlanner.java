@@ -98,8 +98,10 @@ public record StopPlanner(
             }
         }
         var _ = new LoadBalancerPlanner(cluster, resources, all, context, builder)
-                .reconcile(spec, all.members().stream().map(Resource::id).collect(Collectors.toSet()), removed);
+                .reconcile(
+                        spec, all.members().stream().map(Resource::id).collect(Collectors.toSet()), removed, Set.of());
         return before.with()
+                .fallback(Optional.empty())
                 .leaving(Map.of())
                 .seen(Map.of())
                 .healthy(0)

@@ -98,8 +98,11 @@ record DeploySteps(ProjectTarget target, StoreSealer seals) {
         String name = changes.freeName(CoreKinds.CLUSTER, target.name() + "-" + service.name());
         // Its place in the project leads to the volumes that an earlier service of this name has had.
         changes.updateProject(target.id(), project -> project.withService(service.name(), id));
+        ProjectPorts ports = new ProjectPorts(target, changes);
+        Optional<String> worker = ports.prepare(id, fields);
         changes.add(
                 new CreateElasticCluster(id, CreateElasticCluster.BY_PROJECT, name, request.labels(), fields, seals));
+        worker.ifPresent(node -> ports.place(id, node));
         String place = AutomaticMounts.ownerIn(target.id(), service.name());
         TrashRows.entriesWith(changes.resources(), CoreKinds.CLUSTER)
                 .filter(entry -> entry.spec().place().equals(place)
@@ -236,10 +239,8 @@ record DeploySteps(ProjectTarget target, StoreSealer seals) {
                         resources.list(ElasticKinds.ELASTIC_CLUSTER).stream()
                                 .flatMap(cluster -> Stream.concat(
                                         Stream.of(cluster.spec().definition().member()),
-                                        ElasticState.of(resources.view(), cluster.id())
-                                                .flatMap(ElasticState::proven)
-                                                .map(ElasticState.Version::member)
-                                                .stream())))
+                                        ElasticState.of(resources.view(), cluster.id()).stream()
+                                                .flatMap(ElasticState::keptTemplates))))
                 .flatMap(template -> SecretBindings.ids(template).stream())
                 .collect(Collectors.toSet());
         project.secrets().stream()
@@ -260,7 +261,12 @@ record DeploySteps(ProjectTarget target, StoreSealer seals) {
                         case Problem.Invalid(String field, String reason) ->
                             new Problem.Invalid(subject + ": " + field, reason);
                         case Problem.Conflict conflict ->
-                            new Problem.Conflict(conflict.code(), subject + ": " + conflict.message());
+                            new Problem.Conflict(
+                                    conflict.code(),
+                                    subject + ": " + conflict.message()
+                                            + (conflict.code().equals("port_taken")
+                                                    ? " A deploy can override a port of the file (--port)."
+                                                    : ""));
                         default -> e.problem();
                     });
         }

@@ -3,6 +3,7 @@ package dev.covey.master.elastic.projects;
 import dev.covey.compose.ComposeBuild;
 import dev.covey.compose.PastedProject;
 import dev.covey.master.elastic.control.ProjectVersion;
+import dev.covey.master.guests.instances.HostFolderRules;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.EndpointDoc;
@@ -14,10 +15,15 @@ import dev.covey.model.cluster.access.TokenScope;
 import dev.covey.model.elastic.ElasticKinds;
 import dev.covey.model.elastic.ProjectDefinition;
 import dev.covey.model.elastic.ProjectOrigin;
+import dev.covey.model.guests.storage.HostFolder;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreView;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** Shows the Compose files of a project's last deploy, and lets a pasted file start from that deploy's variables. */
 record DeployedFiles(StoreReader reader, StoreSealer seals) {
@@ -58,7 +64,7 @@ record DeployedFiles(StoreReader reader, StoreSealer seals) {
                 .named(ElasticKinds.PROJECT, project)
                 .map(found -> origin(found.id()).values())
                 .orElse(Map.of());
-        var pasted = new PastedProject(compose, variables, kept);
+        var pasted = new PastedProject(compose, variables, kept, hostFolders(project));
         var translation = pasted.translate(project);
         FieldChecks.require(
                 translation.errors().isEmpty(), "compose", "has mistakes. " + String.join("\n", translation.errors()));
@@ -75,6 +81,18 @@ record DeployedFiles(StoreReader reader, StoreSealer seals) {
                         .formatted(String.join(", ", forgotten)));
         warnings.addAll(translation.warnings());
         return translation.definition().withOrigin(Optional.of(pasted.origin()));
+    }
+
+    /** A folder that the project has as a volume keeps that data. */
+    private Predicate<Path> hostFolders(String project) {
+        Resources resources = reader.local();
+        Set<String> volumes = resources
+                .named(ElasticKinds.PROJECT, project)
+                .map(found -> found.spec().volumes().keySet())
+                .orElse(Set.of());
+        return path -> !volumes.contains(path.toString())
+                && HostFolder.enclosing(HostFolderRules.allowed(resources), path.toString())
+                        .isPresent();
     }
 
     private Optional<ProjectVersion> version(String project) {

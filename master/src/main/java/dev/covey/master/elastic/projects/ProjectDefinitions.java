@@ -5,6 +5,7 @@ import dev.covey.model.elastic.ProjectDefinition.FileDefinition;
 import dev.covey.model.elastic.ProjectDefinition.MountDefinition;
 import dev.covey.model.elastic.ProjectDefinition.ServiceDefinition;
 import dev.covey.model.elastic.ProjectDefinition.VolumeDefinition;
+import dev.covey.model.guests.storage.HostFolder;
 import dev.covey.model.json.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -55,10 +56,12 @@ final class ProjectDefinitions {
         return new ProjectDefinition(services, List.copyOf(volumes.values()), asked.origin());
     }
 
-    private static boolean isCovered(ServiceDefinition service, String path) {
+    /** Returns whether a service mounts anything at a path. */
+    static boolean isCovered(ServiceDefinition service, String path) {
         return Stream.of(
                         service.volumes().stream().map(MountDefinition::path),
                         service.files().stream().map(FileDefinition::path),
+                        hostFolders(service).stream().map(HostFolder::path),
                         service.settings()
                                 .path("tmpfs")
                                 .valueStream()
@@ -109,5 +112,14 @@ final class ProjectDefinitions {
         return definition.services().stream()
                 .flatMap(service -> service.volumes().stream())
                 .anyMatch(mount -> mount.volume().equals(key) && !mount.readOnly());
+    }
+
+    /** Returns the folders of its worker that a service mounts. */
+    static List<HostFolder> hostFolders(ServiceDefinition service) {
+        return service.settings()
+                .path("hostFolders")
+                .valueStream()
+                .map(mount -> HostFolder.parse(mount.asString("")))
+                .toList();
     }
 }

@@ -135,6 +135,9 @@ public record ProjectDeployJob(ImagePullJob images, RolloutJob rollouts, JobComm
         String result;
         try {
             job.stage(DEPLOY);
+            if (order.takeover().isPresent()) {
+                order.takeover().get().run(this, job, target);
+            }
             rollout.run();
             result = finish(job, target, version, previous);
         } catch (ProblemException e) {
@@ -268,7 +271,7 @@ public record ProjectDeployJob(ImagePullJob images, RolloutJob rollouts, JobComm
                         }));
     }
 
-    private static String attemptOf(JobContext job) {
+    static String attemptOf(JobContext job) {
         return job.operation() + " " + job.spec().attempt();
     }
 

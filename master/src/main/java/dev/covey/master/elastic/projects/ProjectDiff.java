@@ -115,7 +115,7 @@ record ProjectDiff(ProjectTarget target, Resources before, ProjectSpec was, Reso
         return spec.allowHttp() ? fields.put("allowHttp", true) : fields;
     }
 
-    /** Leaves out what has its default, except the limits, which Docker does not have. */
+    /** Leaves out what has its default, and the names that every Compose file gives its networks. */
     private static ObjectNode describe(ElasticSpec spec, Resources resources) {
         WorkerInstanceSpec member = spec.member().onWorker().orElseThrow();
         ObjectNode all = Json.tree(ElasticSettings.of(spec));
@@ -123,7 +123,15 @@ record ProjectDiff(ProjectTarget target, Resources before, ProjectSpec was, Reso
                 ElasticSettings.of(new ElasticSpec(member, 1, spec.scale(), spec.listener(), RolloutPolicy.LAZY)));
         ObjectNode fields = Json.object().put("image", name(resources, GuestKinds.IMAGE, member.image()));
         FlavorSpec size = InstanceShape.size(resources, member);
-        fields.put("memory", size(size.memoryBytes())).put("processors", size.cpuMillis() / 1000.0);
+        if (size.memoryBytes() > 0) {
+            fields.put("memory", size(size.memoryBytes()));
+        }
+        if (size.memoryReservationBytes() > 0) {
+            fields.put("memory reservation", size(size.memoryReservationBytes()));
+        }
+        if (size.cpuMillis() > 0) {
+            fields.put("processors", size.cpuMillis() / 1000.0);
+        }
         if (size.diskBytes() > 0) {
             fields.put("disk", size(size.diskBytes()));
         }
@@ -135,6 +143,7 @@ record ProjectDiff(ProjectTarget target, Resources before, ProjectSpec was, Reso
             isDefault |= field.name().equals("maxSize")
                     && spec.scale().maxSize() == spec.scale().minSize();
             if (!isDefault
+                    && !field.name().equals(ServiceRequest.NETWORK_NAMES)
                     && !field.byDefault().isMissingNode()
                     && !ServiceRequest.SET_BY_PROJECT.contains(field.name())) {
                 fields.set(field.name(), value);

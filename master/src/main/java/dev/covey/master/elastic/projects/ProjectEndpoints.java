@@ -228,6 +228,15 @@ public record ProjectEndpoints(
     private List<ApiEndpoint> uploadEndpoints() {
         ProjectUploads uploads = new ProjectUploads(executor, blobs);
         return List.of(
+                new ApiEndpoint(
+                        HttpRoute.of(RequestMethod.GET, ONE + "/inputs"),
+                        AccessLevel.OPERATOR,
+                        ForwardingPolicy.ACTIVE,
+                        EndpointDoc.reads(
+                                TAG,
+                                "Returns what the cluster has for a deploy, so that it need not be sent.",
+                                ProjectUploads.ProjectInputsView.class),
+                        uploads::inputs),
                 write(
                         RequestMethod.POST,
                         ONE + "/uploads",
@@ -314,13 +323,18 @@ public record ProjectEndpoints(
                                 body.compose().orElseThrow(),
                                 body.variables().orElse(""),
                                 warnings));
+        ComposeSearch search =
+                ComposeSearch.run(name, definition, executor.reader().local(), broker);
+        warnings.addAll(search.notes());
         return new StartProjectDeploy(
                 ids.id(),
-                context -> StartProjectDeploy.deploying(
-                        name,
-                        body.source(),
-                        definition.withOrigin(definition.origin().flatMap(ProjectOrigin::ifSmall)),
-                        context),
+                context -> search.applyTo(
+                        StartProjectDeploy.deploying(
+                                name,
+                                body.source(),
+                                definition.withOrigin(definition.origin().flatMap(ProjectOrigin::ifSmall)),
+                                context),
+                        context.resources()),
                 body.takeOver().orElse(false),
                 seals);
     }

@@ -72,6 +72,7 @@ final class ProjectPlan {
                 .orElseGet(() -> TrashedProjects.inheritance(before, order.name()));
         this.guard = context.dataLoss();
         this.changes = new ChangeSequence(context);
+        order.takeover().ifPresent(takeover -> takeover.releasePorts(changes));
         Map<String, String> images = images(pulled);
         AtomicReference<ProjectTarget> begun = new AtomicReference<>();
         step(part -> begun.set(order.begin(part, "", images, seals)));
@@ -211,16 +212,6 @@ final class ProjectPlan {
         Resources after = changes.resources();
         List<String> notes = new ArrayList<>();
 
-        List<String> limited = target.definition().services().stream()
-                .filter(service -> !service.settings().has("memoryBytes")
-                        && !service.settings().has("flavor"))
-                .map(ServiceDefinition::name)
-                .toList();
-        if (!limited.isEmpty()) {
-            notes.add(
-                    "Unlike in Docker, a service has at most 512 MiB of memory and one processor unless it sets mem_limit and cpus. That holds for: %s."
-                            .formatted(String.join(", ", limited)));
-        }
         for (ServiceDefinition service : target.definition().services()) {
             ElasticSpec spec =
                     target.existing(after, service.name()).orElseThrow().spec().definition();
@@ -253,6 +244,7 @@ final class ProjectPlan {
                 .forEach(volume -> notes.add(
                         "Volume '%s' exists. If it has been used, it keeps its data and gets no copy of the folder."
                                 .formatted(volume.name())));
+        notes.addAll(new ProjectReach(target, after).notes());
         whyNoRoom().ifPresent(notes::add);
         return notes;
     }
@@ -287,6 +279,11 @@ final class ProjectPlan {
         return Optional.empty();
     }
 
+    /** Returns a sentence for each port that the project takes from another's service. */
+    List<String> takenPorts() {
+        return ProjectPorts.taken(before, changes.resources());
+    }
+
     /** Returns whether the project takes a volume that it has not created. */
     boolean takesVolumes() {
         return takenVolumes().findAny().isPresent();
@@ -319,7 +316,8 @@ final class ProjectPlan {
 
     /** Returns a sentence for each thing of somebody else that the deploy may be taking. */
     private List<String> takeovers() {
-        List<String> sentences = new ArrayList<>();
+        List<String> sentences = new ArrayList<>(takenPorts());
+        order.takeover().ifPresent(takeover -> sentences.add(takeover.sentence(before)));
         boolean named = changes.context().actor().scope().project().equals(order.name());
         if (!named
                 && !order.source().isEmpty()

@@ -43,7 +43,7 @@ import java.util.function.Consumer;
  */
 final class ProjectRollout {
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /** A service that only has to be started, and is not healthy after this time, may be waiting for its dependants. */
     private static final Duration STARTED_AFTER = Duration.ofSeconds(30);
@@ -100,6 +100,8 @@ final class ProjectRollout {
                     write(target.definition().service(service.getKey()).orElseThrow());
                 }
             }
+            // A service may crash while the deploy still waits for others.
+            ready.removeIf(service -> direction == Direction.FORWARD && wasRolledBack(service));
             for (String service : waits.keySet()) {
                 if (written.containsKey(service) && !ready.contains(service) && isReady(service)) {
                     ready.add(service);
@@ -124,9 +126,17 @@ final class ProjectRollout {
         owner.steps().run(job, key, ProjectPlan.command("deploy", target.id(), detail, work));
     }
 
+    private boolean wasRolledBack(String name) {
+        Written service = Objects.requireNonNull(written.get(name));
+        return ElasticState.of(job.resources().view(), service.id())
+                .filter(state -> state.refused() == service.version())
+                .isPresent();
+    }
+
     private boolean isMet(ServiceDependency need) {
         Written other = written.get(need.service());
         return ready.contains(need.service())
+                || (other != null && isNewAndHealthy(other))
                 || (other != null
                         && !need.healthy()
                         && hasWaited(other, STARTED_AFTER)
@@ -134,6 +144,14 @@ final class ProjectRollout {
                                 .anyMatch(member -> member.status()
                                         .filter(status -> status.state() == InstanceStatus.State.RUNNING)
                                         .isPresent()));
+    }
+
+    /** A new service is ready only once it has stayed healthy for a moment, which its dependants need not wait for. */
+    private boolean isNewAndHealthy(Written service) {
+        return service.version() == 1
+                && ElasticState.of(job.resources().view(), service.id())
+                        .filter(state -> state.proven().isEmpty() && state.healthy() >= Math.max(1, state.size()))
+                        .isPresent();
     }
 
     private boolean hasWaited(Written service, Duration time) {

@@ -181,7 +181,14 @@ public record ProjectView(
                         : failure.isPresent()
                                 ? ProjectState.FAILED
                                 : fault.isPresent() ? ProjectState.DEGRADED : atRest,
-                failure.filter(_ -> !updating).or(() -> fault).orElse(""),
+                failure.filter(_ -> !updating)
+                        .or(() -> fault)
+                        .or(() -> versions.stream()
+                                .limit(1)
+                                .filter(version -> version.phase() == DeployPhase.ROLLED_BACK)
+                                .map(DeployedVersion::why)
+                                .findFirst())
+                        .orElse(""),
                 versions.stream()
                         .filter(version -> version.phase() == DeployPhase.DEPLOYED)
                         .mapToInt(DeployedVersion::number)
@@ -234,6 +241,7 @@ public record ProjectView(
                 addresses(cluster.id(), spec, resources),
                 members.stream()
                         .filter(member -> !member.spec().options().volumes().isEmpty()
+                                || !member.spec().options().hostFolders().isEmpty()
                                 || !ProjectPlan.pathsOutsideVolumes(resources, cluster.id())
                                         .isEmpty())
                         .findFirst()

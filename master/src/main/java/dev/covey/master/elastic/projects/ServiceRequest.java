@@ -4,11 +4,13 @@ import dev.covey.master.elastic.settings.ElasticSettings;
 import dev.covey.master.elastic.settings.NodePortAllocator;
 import dev.covey.master.elastic.settings.RolloutOverride;
 import dev.covey.master.guests.instances.AutomaticMounts;
+import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.guests.secrets.SecretKind;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.kinds.SettingField;
 import dev.covey.master.platform.kinds.WriteRequest;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.elastic.ElasticSpec;
@@ -16,7 +18,6 @@ import dev.covey.model.elastic.ProjectDefinition.FileDefinition;
 import dev.covey.model.elastic.ProjectDefinition.MountDefinition;
 import dev.covey.model.elastic.ProjectDefinition.ServiceDefinition;
 import dev.covey.model.elastic.ProjectSpec.OwnedVolume;
-import dev.covey.model.guests.FlavorSpec;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.PublishedPort;
 import dev.covey.model.guests.SecretBinding;
@@ -39,6 +40,9 @@ record ServiceRequest(ProjectTarget target, ServiceDefinition service, ChangeSeq
     static final List<String> SET_BY_PROJECT =
             List.of("image", "volumes", "files", "backendNetwork", "cloud", "vpnRoute");
 
+    /** The setting with the names that Docker gives a service's networks. */
+    static final String NETWORK_NAMES = "networkNames";
+
     /** The settings that are no fields of {@link ElasticSettings}. */
     private static final List<String> SEPARATE = List.of("labels", "login");
 
@@ -55,6 +59,9 @@ record ServiceRequest(ProjectTarget target, ServiceDefinition service, ChangeSeq
                 FieldTypes.convert(service.settings(), ElasticSettings.class).without(SEPARATE);
         fields.put("image", target.images().get(service.name()))
                 .put("backendNetwork", target.owned(resources).network());
+        if (!FeatureLevel.isKnownToReach(resources.view(), 3)) {
+            fields.remove(NETWORK_NAMES);
+        }
         addVolumes(fields);
         addFiles(fields, before);
         choosePorts(fields, before);
@@ -222,7 +229,7 @@ record ServiceRequest(ProjectTarget target, ServiceDefinition service, ChangeSeq
             fields.putIfAbsent("stateful", JsonNodeFactory.instance.booleanNode(true));
         }
         if (fields.path("flavor").asString("").isEmpty()) {
-            Json.tree(FlavorSpec.CONTAINER_DEFAULT).forEachEntry(fields::putIfAbsent);
+            Json.tree(InstanceShape.usualContainerSize(changes.resources())).forEachEntry(fields::putIfAbsent);
         }
         fields.putIfAbsent("userData", JsonNodeFactory.instance.stringNode(""));
         member.environment()

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The state of an elastic cluster and of its controller's work in progress, in the row {@code e/elastic/ID}. All times
@@ -34,6 +35,7 @@ import java.util.Optional;
  * @param nextRun when a job's schedule is next due
  * @param progress the last progress of the running rollout
  * @param healthCheck absent until an instance of the current version has passed an HTTP load balancer's check
+ * @param fallback the version before {@code proven}, for as long as a failure of that one is still rolled back
  */
 @Copyable
 @StoredAt(ElasticState.PREFIX)
@@ -53,7 +55,8 @@ public record ElasticState(
         Optional<JobRun> release,
         Optional<NextRun> nextRun,
         Optional<Progress> progress,
-        Optional<HealthCheckState> healthCheck)
+        Optional<HealthCheckState> healthCheck,
+        Optional<Version> fallback)
         implements ElasticStateBuilder.With {
 
     /** The prefix of all these rows. */
@@ -152,6 +155,7 @@ public record ElasticState(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -171,11 +175,25 @@ public record ElasticState(
 
     /** Returns whether an instance is healthy and not draining. */
     public boolean takesConnections(String instance) {
-        Seen last = seen.get(instance);
-        return last != null
-                && last.presence() == Presence.HEALTHY
+        return isHealthy(instance)
                 && !leaving.containsKey(instance)
                 && !drains.suspended().containsKey(instance);
+    }
+
+    /** Returns whether an instance has passed its last check. */
+    public boolean isHealthy(String instance) {
+        Seen last = seen.get(instance);
+        return last != null && last.presence() == Presence.HEALTHY;
+    }
+
+    /** Returns the version that a failure of this one is rolled back to; empty if it would not be. */
+    public Optional<Version> predecessorOf(int version) {
+        return hasProven(version) ? fallback : proven;
+    }
+
+    /** Returns the templates that a rollback may still need. */
+    public Stream<InstanceSpec> keptTemplates() {
+        return Stream.concat(proven.stream(), fallback.stream()).map(Version::member);
     }
 
     /** The change that writes it. */
@@ -198,6 +216,7 @@ public record ElasticState(
     public ElasticState restored() {
         return with().status(new ClusterStatus(ClusterStatus.State.PROVISIONING, "It was just restored.", List.of()))
                 .healthy(0)
+                .fallback(Optional.empty())
                 .seen(Map.of())
                 .leaving(Map.of())
                 .progress(Optional.empty())
@@ -207,7 +226,11 @@ public record ElasticState(
 
     /** Returns a copy that records the roll-back of a version. */
     public ElasticState rolledBack(int version, Refusal why) {
-        return with().refused(version).refusal(Optional.of(why)).build();
+        return with().proven(predecessorOf(version))
+                .fallback(Optional.empty())
+                .refused(version)
+                .refusal(Optional.of(why))
+                .build();
     }
 
     /** Returns a copy that records the start or the end of the release command. */

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param failedChecks the result of the last health check, by the id of an instance that is down
  * @param ports the ports that it has bound
  * @param floating absent if it has no floating address
+ * @param generation of the specification that it has applied
  */
 @StoredAt(ObservedBalancer.PREFIX)
 public record ObservedBalancer(
@@ -26,7 +27,8 @@ public record ObservedBalancer(
         Map<String, Health> members,
         Map<String, String> failedChecks,
         List<Integer> ports,
-        Optional<Floating> floating) {
+        Optional<Floating> floating,
+        long generation) {
 
     /**
      * The worker's part in a floating address.
@@ -57,7 +59,7 @@ public record ObservedBalancer(
 
     /** Creates a report without failed checks, ports or a floating address. */
     public ObservedBalancer(String node, ReportedState state, String why, Map<String, Health> members) {
-        this(node, state, why, members, Map.of(), List.of(), Optional.empty());
+        this(node, state, why, members, Map.of(), List.of(), Optional.empty(), 0);
     }
 
     /** The key of a load balancer's row. */

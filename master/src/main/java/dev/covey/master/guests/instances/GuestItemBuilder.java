@@ -66,8 +66,8 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
     /** The key prefix of the assignment that a migration's other worker holds. */
     static final String MIGRATION = "migration/";
 
-    /** The key prefix of the assignment with which the worker of a container's replicas keeps its image ready. */
-    static final String STANDBY = "standby/";
+    /** The key prefix of the assignment with which a worker keeps an image ready, as for a container's failover. */
+    public static final String STANDBY = "standby/";
 
     /** The key prefix of the assignment that stops the old copy of an instance which a backup has replaced. */
     static final String SUPERSEDED = "superseded/";
@@ -398,6 +398,7 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
         item.setRunning(spec.running() && !moving)
                 .setCpuMillis(size.cpuMillis())
                 .setMemoryBytes(size.memoryBytes())
+                .setMemoryReservationBytes(size.memoryReservationBytes())
                 .setDiskBytes(size.diskBytes())
                 .setOwnFileSystem(size.diskBytes() > 0)
                 .addAllCapabilities(spec.setting().privileges().capabilities())
@@ -417,12 +418,9 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
         }
         spec.owner().filter(InstanceSpec.Owner::isMember).ifPresent(owner -> addMembership(item, owner, options));
         addFiles(item, options);
+        item.addAllHostFolders(new HostFolderRules(resources, options.mountedFolders()).items(node));
         if (!spec.image().isEmpty()) {
-            ImageSpec image = resources.require(GuestKinds.IMAGE, spec.image()).spec();
-            item.setImage(image.digest()).setImageLength(image.bytes()).setLayout(EnumNames.of(image.layout()));
-            image.layers()
-                    .forEach(layer -> item.addLayers(
-                            Content.newBuilder().setDigest(layer.digest()).setLength(layer.bytes())));
+            withImage(item, resources.require(GuestKinds.IMAGE, spec.image()).spec());
         }
         String sealedFor = spec.sealedFor(instance.key());
         Map<String, String> variables = new TreeMap<>();
@@ -444,6 +442,14 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
         spec.owner()
                 .flatMap(InstanceSpec.Owner::memberVersion)
                 .ifPresent(version -> addHealth(item.setVersion(spec.updatesInPlace() ? version : 0), spec));
+    }
+
+    /** Adds an image to an item, and returns that. */
+    public static InstanceItem.Builder withImage(InstanceItem.Builder item, ImageSpec image) {
+        image.layers()
+                .forEach(layer -> item.addLayers(
+                        Content.newBuilder().setDigest(layer.digest()).setLength(layer.bytes())));
+        return item.setImage(image.digest()).setImageLength(image.bytes()).setLayout(EnumNames.of(image.layout()));
     }
 
     private static void addMembership(InstanceItem.Builder item, InstanceSpec.Owner owner, InstanceOptions options) {
@@ -494,13 +500,11 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                                 .declares()
                                 .healthCheck()
                         : List.of());
-        if (member.ports().isEmpty() || !command.isEmpty()) {
-            item.setHealth(HealthItem.newBuilder()
-                    .addAllCommand(command)
-                    .setIntervalSeconds(health.healthCommandIntervalSeconds())
-                    .setTimeoutSeconds(health.healthCommandTimeoutSeconds())
-                    .setRetries(health.healthCommandRetries()));
-        }
+        item.setHealth(HealthItem.newBuilder()
+                .addAllCommand(command)
+                .setIntervalSeconds(health.healthCommandIntervalSeconds())
+                .setTimeoutSeconds(health.healthCommandTimeoutSeconds())
+                .setRetries(health.healthCommandRetries()));
     }
 
     private void addSecret(InstanceItem.Builder item, SecretBinding binding, Map<String, String> variables) {

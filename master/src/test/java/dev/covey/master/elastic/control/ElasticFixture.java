@@ -381,7 +381,8 @@ public final class ElasticFixture {
                                         "",
                                         !balancer.spec().predecessor().isEmpty()
                                                 && !unaware.contains(
-                                                        balancer.spec().node()))))
+                                                        balancer.spec().node()))),
+                                balancer.meta().generation())
                         .put(balancer.id()));
             }
         }

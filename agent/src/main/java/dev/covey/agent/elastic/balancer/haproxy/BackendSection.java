@@ -25,9 +25,10 @@ final class BackendSection {
      * timeout for its pool: it closes half of the surplus connections after each purge delay. So a single connection
      * lasts about three delays, and each doubling of the pool adds about one more.
      *
-     * <p>A thread opens a connection rather than take another thread's last ones, which is expensive.
+     * <p>A thread takes another thread's idle connection rather than open a second one. Spare connections would be
+     * closed after each delay and opened again, which halves the rate with many sites.
      */
-    private static final String POOL = " pool-max-conn -1 pool-purge-delay 100ms pool-low-conn 2";
+    private static final String POOL = " pool-max-conn -1 pool-purge-delay 100ms pool-low-conn 1";
 
     /** Event streams and gRPC are left out, because each of their messages must arrive at once. */
     private static final String COMPRESSED_TYPES = "text/html text/plain text/css text/csv text/xml text/javascript"
@@ -143,8 +144,8 @@ final class BackendSection {
      * sooner, and two mark the member down.
      */
     String serverOptions() {
-        String check = "check inter %ds fastinter 250ms downinter %s fall 2 rise 1"
-                .formatted(policy.healthIntervalSeconds(), balancer.getBackend().getHoldsRequests() ? "250ms" : "1s");
+        String check = "check inter %ds fastinter 250ms downinter 250ms fall 2 rise 1"
+                .formatted(policy.healthIntervalSeconds());
         if (balancer.getHttp()) {
             return check + httpOptions();
         }

@@ -117,7 +117,7 @@ final class HaproxyLoadBalancer implements AutoCloseable {
         syncMembers(balancer);
         for (int i = 0;
                 i < FIRST_CHECKS.dividedBy(POLL)
-                        && !api.servers().values().stream().allMatch(HaproxyRuntimeApi.Server::isUp);
+                        && !api.servers().values().stream().allMatch(HaproxyRuntimeApi.Server::isChecked);
                 i++) {
             TaskRunner.pause(POLL);
         }

@@ -54,6 +54,11 @@ record HaproxyRuntimeApi(Path socket) {
                     InetAddress.ofLiteral(address.substring(0, colon)), Integer.parseInt(address.substring(colon + 1)));
         }
 
+        /** Returns whether a check has passed or failed since it was added. */
+        boolean isChecked() {
+            return isUp() || !lastCheck.isEmpty();
+        }
+
         boolean isUp() {
             return status.startsWith("UP") || status.startsWith("DRAIN");
         }

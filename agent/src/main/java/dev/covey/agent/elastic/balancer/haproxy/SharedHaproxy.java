@@ -195,16 +195,16 @@ final class SharedHaproxy {
                 .toList());
         syncMembers(sites);
         long polls = HaproxyLoadBalancer.FIRST_CHECKS.dividedBy(HaproxyLoadBalancer.POLL);
-        for (int i = 0; i < polls && !areUp(added); i++) {
+        for (int i = 0; i < polls && !areChecked(added); i++) {
             TaskRunner.pause(HaproxyLoadBalancer.POLL);
         }
     }
 
-    private boolean areUp(Set<BalancerItem> sites) throws IOException {
+    private boolean areChecked(Set<BalancerItem> sites) throws IOException {
         Map<String, Map<String, Server>> servers = process.api().serversByBackend();
         return sites.stream()
                 .flatMap(site -> of(site, servers).values().stream())
-                .allMatch(Server::isUp);
+                .allMatch(Server::isChecked);
     }
 
     private void start(List<BalancerItem> sites) throws IOException, LoadBalancerException {
