@@ -22,7 +22,7 @@ dev_bench() {
     local classes=$root/e2e/target/test-classes peer xray
     apt_install "${bench_packages[@]}"
     # Without a name, all benchmarks run.
-    if [[ " $* " =~ \ (migration|volumes[/a-z]*|protection|containers|logs)\  ||
+    if [[ " $* " =~ \ (migration|volumes[/a-z]*|protection|containers|logs|applications[/a-z]*)\  ||
         ${1:--} == -* ]]; then
         install_test_packages && classes=Migration export_guest_images
         COVEY_S3_SERVER=$(find_s3_server) && export COVEY_S3_SERVER

@@ -9,7 +9,8 @@ test_packages=(nftables iproute2 openssh-server openssh-client openssl curl proc
     haproxy keepalived podman runc iptables netavark conntrack busybox-static docker-registry
     qemu-system-x86 qemu-utils ovmf genisoimage dnsmasq-base xfsprogs btrfs-progs restic
     grub-common python3-venv prometheus gcc libc6-dev bzip2 xz-utils zstd
-    postgresql-15 python3-django python3-psycopg2 gunicorn catatonit ngtcp2-client ngtcp2-server)
+    postgresql-15 python3-django python3-psycopg2 gunicorn catatonit ngtcp2-client ngtcp2-server
+    docker-compose aardvark-dns python3-flask)
 
 # What builds the guest images, and what cloud-init needs on a test host.
 image_packages=(apt-utils attr binutils cpio dosfstools e2fsprogs fdisk kmod mmdebstrap mtools

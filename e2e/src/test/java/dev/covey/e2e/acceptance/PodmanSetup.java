@@ -68,19 +68,9 @@ public final class PodmanSetup {
      */
     public static String registry(LabHost host, String file, String password) {
         host.run("""
-                cat >/root/registry.yml <<'END'
-                version: 0.1
-                storage: { filesystem: { rootdirectory: /root/registry } }
-                http: { addr: "127.0.0.1:5000" }
-                auth: { htpasswd: { realm: lab, path: /root/registry.users } }
-                END
-                perl -e 'print "ci:", crypt("%s", q($2y$05$) . "a" x 22), "\n"' \
-                    >/root/registry.users
-                mkdir -p /etc/containers/registries.conf.d
-                printf '[[registry]]\nlocation = "localhost:5000"\ninsecure = true\n' \
-                    >/etc/containers/registries.conf.d/lab.conf
+                perl -e 'print "ci:", crypt("%s", q($2y$05$) . "a" x 22), "\n"' >/root/registry.users
                 """.formatted(password));
-        host.start("registry", "docker-registry serve /root/registry.yml");
+        startRegistry(host, "auth: { htpasswd: { realm: lab, path: /root/registry.users } }");
         host.run("""
                 podman import -q %1$s localhost:5000/web:1
                 for try in $(seq 50); do
@@ -90,6 +80,27 @@ public final class PodmanSetup {
                 podman rmi localhost:5000/web:1
                 """.formatted(file, password));
         return "localhost:5000/web:1";
+    }
+
+    /** Starts a registry at localhost:5000 that asks for no password. */
+    public static void openRegistry(LabHost host) {
+        startRegistry(host, "");
+        host.run("curl -s --retry 20 --retry-connrefused --retry-delay 1 localhost:5000/v2/");
+    }
+
+    private static void startRegistry(LabHost host, String settings) {
+        host.run("""
+                cat >/root/registry.yml <<'END'
+                version: 0.1
+                storage: { filesystem: { rootdirectory: /root/registry } }
+                http: { addr: "127.0.0.1:5000" }
+                %s
+                END
+                mkdir -p /etc/containers/registries.conf.d
+                printf '[[registry]]\\nlocation = "localhost:5000"\\ninsecure = true\\n' \\
+                    >/etc/containers/registries.conf.d/lab.conf
+                """.formatted(settings));
+        host.start("registry", "docker-registry serve /root/registry.yml");
     }
 
     /** Writes a root file system with OpenSSH's server, out of the host's own. */

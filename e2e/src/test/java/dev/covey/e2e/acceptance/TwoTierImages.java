@@ -68,6 +68,15 @@ public final class TwoTierImages {
                 """);
     }
 
+    /** Fills a directory with Python, Flask, Gunicorn and a driver for PostgreSQL. */
+    public static void flask(LabHost host, String directory) {
+        host.run(Duration.ofMinutes(3), BASE.replace("/root/image", directory) + """
+                add /usr/bin/{python3,gunicorn} /usr/lib/python3.11 \\
+                    /usr/lib/python3/dist-packages/{flask,werkzeug,jinja2,markupsafe,itsdangerous,click} \\
+                    /usr/lib/python3/dist-packages/{psycopg2,gunicorn*,pkg_resources}
+                """);
+    }
+
     /** Writes /root/nginx.tar on a host that has nginx, with Debian's configuration. */
     public static void nginx(LabHost host) {
         host.run(Duration.ofMinutes(3), BASE + """

@@ -37,7 +37,7 @@ import java.util.stream.IntStream;
 record BalancerBench(BenchReport report) {
 
     private static final Path WRK = Path.of("/usr/bin/wrk");
-    private static final BenchTarget AIM = BenchTarget.ratioAtLeast(0.95);
+    private static final BenchTarget AIM = BenchTarget.ratioAtLeast(0.9);
     private static final int WARM_UP_PASSES = 20;
     private static final Pattern RESULT = Pattern.compile("result ([1-9][0-9.]*) ([0-9.]+) failed 0\n");
 

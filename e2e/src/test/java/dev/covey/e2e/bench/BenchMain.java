@@ -28,11 +28,18 @@ public final class BenchMain {
             "volumes",
             "protection",
             "containers",
-            "logs");
+            "logs",
+            "applications");
 
     /** Parts of benchmarks that can also run alone. */
-    private static final List<String> PARTS =
-            List.of("failover/instance", "scale/workers", "scale/users", "scale/agents", "volumes/backups");
+    private static final List<String> PARTS = List.of(
+            "failover/instance",
+            "scale/workers",
+            "scale/users",
+            "scale/agents",
+            "volumes/backups",
+            "applications/deploys",
+            "applications/balancer");
 
     private BenchMain() {}
 
@@ -70,9 +77,9 @@ public final class BenchMain {
             case "migration" -> "QEMU";
             case "peers", "volumes", "volumes/backups" -> "peer";
             case "protection" -> "unprotected";
-            case "balancer" -> "HAProxy";
+            case "balancer", "applications/balancer" -> "HAProxy";
             case "vpn" -> "Xray";
-            case "containers" -> "Podman";
+            case "containers", "applications", "applications/deploys" -> "Podman";
             case "logs" -> "grep";
             default -> "etcd";
         };
@@ -120,6 +127,13 @@ public final class BenchMain {
             case "protection" -> new ProtectionBench(report).run();
             case "containers" -> new ContainersBench(report).run();
             case "logs" -> new LogsBench(report).run();
+            case "applications" -> {
+                new ApplicationsBench(report).run();
+                report.say(BenchResult.header(peerOf("balancer")));
+                new BalancerBench(report).run();
+            }
+            case "applications/deploys" -> new ApplicationsBench(report).run();
+            case "applications/balancer" -> new BalancerBench(report).run();
             case "start" -> new StartBench(report).run();
             case "scale" -> {
                 WorkersBench.run(report);
