@@ -39,6 +39,7 @@ export const dialogs = {
   "restart-project": about("projects", async () => ({
     default: (await import("./projects/ControlProject")).RestartProject,
   })),
+  "connect-project": about("projects", () => import("./projects/ConnectToProject")),
   "delete-project": about("projects", () => import("./projects/DeleteProject")),
   "new-elastic": dialog(() => import("./clusters/NewElastic")),
   "new-service": dialog(() => import("./clusters/NewService")),

@@ -1,4 +1,4 @@
-import { Archive, Play, Rocket, RotateCw, Square, Trash2 } from "lucide-react";
+import { Archive, Play, Rocket, RotateCw, Square, Terminal, Trash2 } from "lucide-react";
 import { useEffect } from "react";
 import { sender } from "~/platform/api/client";
 import { apiPath } from "~/platform/api/paths";
@@ -42,6 +42,9 @@ export function ProjectMenu({ project }: { project: Project }) {
             onSelect={() => show("stop-project", id)}
           >
             Stop…
+          </MenuItem>
+          <MenuItem icon={<Terminal size={14} />} onSelect={() => show("connect-project", id)}>
+            Shell or port…
           </MenuItem>
         </>
       ) : null}

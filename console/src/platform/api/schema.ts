@@ -587,6 +587,7 @@ export interface CreateClusterRequest {
   cpuMillis?: number;
   memoryBytes?: number;
   diskBytes?: number;
+  memoryReservationBytes?: number;
   backendNetwork?: string;
   keypair?: string;
   capabilities?: string[];
@@ -622,6 +623,7 @@ export interface CreateClusterRequest {
     protocol?: "tcp" | "udp";
     address?: string;
   }[];
+  hostFolders?: string[];
   stateful?: boolean;
   together?: string;
   protect?: boolean;
@@ -673,6 +675,8 @@ export interface CreateClusterRequest {
   runTimeoutSeconds?: number;
   networkGroups?: string[];
   internalOnly?: boolean;
+  networkNames?: string[];
+  externalNetworks?: string[];
   aliases?: string[];
   rollout?: {
     mode?: "lazy" | "rolling";
@@ -729,6 +733,7 @@ export interface CreateFlavorRequest {
   cpuMillis?: number;
   memoryBytes: number;
   diskBytes?: number;
+  memoryReservationBytes?: number;
   labels?: Record<string, string | null>;
 }
 
@@ -797,6 +802,7 @@ export interface CreateInstanceRequest {
   cpuMillis?: number | null;
   memoryBytes?: number | null;
   diskBytes?: number | null;
+  memoryReservationBytes?: number | null;
   running?: boolean;
   backendNetwork?: string;
   keypair?: string;
@@ -871,6 +877,7 @@ export interface CreateJobRequest {
   cpuMillis?: number;
   memoryBytes?: number;
   diskBytes?: number;
+  memoryReservationBytes?: number;
   backendNetwork?: string;
   keypair?: string;
   capabilities?: string[];
@@ -900,6 +907,7 @@ export interface CreateJobRequest {
     bus?: null | "scsi" | "virtio" | "sata";
     serial?: string | null;
   }[];
+  hostFolders?: string[];
   together?: string;
   files?: {
     path: string;
@@ -910,6 +918,8 @@ export interface CreateJobRequest {
   runTimeoutSeconds?: number;
   networkGroups?: string[];
   internalOnly?: boolean;
+  networkNames?: string[];
+  externalNetworks?: string[];
   stopped?: boolean;
 }
 
@@ -979,6 +989,7 @@ export interface CreateServiceRequest {
   cpuMillis?: number;
   memoryBytes?: number;
   diskBytes?: number;
+  memoryReservationBytes?: number;
   backendNetwork?: string;
   keypair?: string;
   capabilities?: string[];
@@ -1014,6 +1025,7 @@ export interface CreateServiceRequest {
     protocol?: "tcp" | "udp";
     address?: string;
   }[];
+  hostFolders?: string[];
   stateful?: boolean;
   together?: string;
   protect?: boolean;
@@ -1063,6 +1075,8 @@ export interface CreateServiceRequest {
   runTimeoutSeconds?: number;
   networkGroups?: string[];
   internalOnly?: boolean;
+  networkNames?: string[];
+  externalNetworks?: string[];
   aliases?: string[];
   rollout?: {
     mode?: "lazy" | "rolling";
@@ -1323,6 +1337,7 @@ export interface Elastic {
   cpuMillis: number | null;
   memoryBytes: number | null;
   diskBytes: number | null;
+  memoryReservationBytes: number | null;
   version: number;
   versions: Version[];
   shutdownSeconds: number;
@@ -1373,6 +1388,7 @@ export interface Elastic {
     protocol: "tcp" | "udp";
     address: string;
   }[];
+  hostFolders: string[];
   stateful: boolean;
   together: string;
   protect: boolean;
@@ -1384,6 +1400,8 @@ export interface Elastic {
   }[];
   networkGroups: string[];
   internalOnly: boolean;
+  networkNames: string[];
+  externalNetworks: string[];
   project: string;
   aliases: string[];
   runs: {
@@ -1706,6 +1724,7 @@ export interface Flavor {
   cpuMillis: number;
   memoryBytes: number;
   diskBytes: number;
+  memoryReservationBytes: number;
 }
 
 export interface FlavorList {
@@ -1720,6 +1739,7 @@ export interface Guest {
   cpuMillis: number;
   memoryBytes: number;
   diskBytes: number;
+  memoryReservationBytes: number;
   restartPolicy: "always" | "onFailure" | "never";
   shutdownSeconds: number;
   bootOrder: number;
@@ -2404,6 +2424,7 @@ export interface Node {
   conditions?: HealthCondition[];
   roles: ("master" | "worker" | "witness" | "observer")[];
   purposes: ("vpn" | "instances" | "balancer")[];
+  hostFolders: string[];
   zone: string;
   links: {
     number: number;
@@ -2729,6 +2750,14 @@ export interface ProjectBackupList {
   continue?: string;
   revision: number;
   incomplete?: boolean;
+}
+
+export interface ProjectInputs {
+  layers: {
+    digest: string;
+    bytes: number;
+  }[];
+  hostFolders: string[];
 }
 
 export interface ProjectInventory {
@@ -3163,6 +3192,7 @@ export interface SimulateScalingRequest {
   cpuMillis?: number;
   memoryBytes?: number;
   diskBytes?: number;
+  memoryReservationBytes?: number;
   backendNetwork?: string;
   keypair?: string;
   capabilities?: string[];
@@ -3198,6 +3228,7 @@ export interface SimulateScalingRequest {
     protocol?: "tcp" | "udp";
     address?: string;
   }[];
+  hostFolders?: string[];
   stateful?: boolean;
   together?: string;
   protect?: boolean;
@@ -3249,6 +3280,8 @@ export interface SimulateScalingRequest {
   runTimeoutSeconds?: number;
   networkGroups?: string[];
   internalOnly?: boolean;
+  networkNames?: string[];
+  externalNetworks?: string[];
   aliases?: string[];
   rollout?: {
     mode?: "lazy" | "rolling";
@@ -3566,6 +3599,7 @@ export interface UpdateClusterRequest {
   cpuMillis?: number;
   memoryBytes?: number;
   diskBytes?: number;
+  memoryReservationBytes?: number;
   backendNetwork?: string;
   keypair?: string;
   capabilities?: string[];
@@ -3601,6 +3635,7 @@ export interface UpdateClusterRequest {
     protocol?: "tcp" | "udp";
     address?: string;
   }[];
+  hostFolders?: string[];
   stateful?: boolean;
   together?: string;
   protect?: boolean;
@@ -3652,6 +3687,8 @@ export interface UpdateClusterRequest {
   runTimeoutSeconds?: number;
   networkGroups?: string[];
   internalOnly?: boolean;
+  networkNames?: string[];
+  externalNetworks?: string[];
   aliases?: string[];
   rollout?: {
     mode?: "lazy" | "rolling";
@@ -3777,6 +3814,7 @@ export interface UpdateInstanceRequest {
   cpuMillis?: number | null;
   memoryBytes?: number | null;
   diskBytes?: number | null;
+  memoryReservationBytes?: number | null;
   running?: boolean;
   backendNetwork?: string;
   keypair?: string;
@@ -3838,6 +3876,7 @@ export interface UpdateJobRequest {
   cpuMillis?: number;
   memoryBytes?: number;
   diskBytes?: number;
+  memoryReservationBytes?: number;
   backendNetwork?: string;
   keypair?: string;
   capabilities?: string[];
@@ -3867,6 +3906,7 @@ export interface UpdateJobRequest {
     bus?: null | "scsi" | "virtio" | "sata";
     serial?: string | null;
   }[];
+  hostFolders?: string[];
   together?: string;
   files?: {
     path: string;
@@ -3877,6 +3917,8 @@ export interface UpdateJobRequest {
   runTimeoutSeconds?: number;
   networkGroups?: string[];
   internalOnly?: boolean;
+  networkNames?: string[];
+  externalNetworks?: string[];
   stopped?: boolean;
 }
 
@@ -3905,6 +3947,7 @@ export interface UpdateNodeRequest {
   availability?: "active" | "drained" | "maintenance";
   standInSeconds?: number;
   purposes?: ("vpn" | "instances" | "balancer")[];
+  hostFolders?: string[];
   trafficQuotaBytes?: number;
   trafficResetDay?: number;
   trafficDirection?: "both" | "out" | "larger";
@@ -3972,6 +4015,7 @@ export interface UpdateServiceRequest {
   cpuMillis?: number;
   memoryBytes?: number;
   diskBytes?: number;
+  memoryReservationBytes?: number;
   backendNetwork?: string;
   keypair?: string;
   capabilities?: string[];
@@ -4007,6 +4051,7 @@ export interface UpdateServiceRequest {
     protocol?: "tcp" | "udp";
     address?: string;
   }[];
+  hostFolders?: string[];
   stateful?: boolean;
   together?: string;
   protect?: boolean;
@@ -4056,6 +4101,8 @@ export interface UpdateServiceRequest {
   runTimeoutSeconds?: number;
   networkGroups?: string[];
   internalOnly?: boolean;
+  networkNames?: string[];
+  externalNetworks?: string[];
   aliases?: string[];
   rollout?: {
     mode?: "lazy" | "rolling";
@@ -6209,6 +6256,9 @@ export interface Paths {
   "projects/{project}:start": {
     POST: { answer: Operation };
   };
+  "projects/{project}/inputs": {
+    GET: { answer: ProjectInputs };
+  };
   "projects/{project}/uploads": {
     POST: { body: ProjectUploadRequest; answer: ProjectUpload };
   };
@@ -6417,15 +6467,19 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "cpuMillis": {
       type: "integer",
-      description: "The processor limit of each instance. Without a flavor it defaults to one processor. In thousandths.",
+      description: "The processor limit of each instance. Without a flavor a container has none, as with 0. In thousandths.",
     },
     "memoryBytes": {
       type: "integer",
-      description: "The memory limit of each instance. Without a flavor it defaults to 512 MiB. In bytes.",
+      description: "The memory limit of each instance. Without a flavor a container has none, as with 0. In bytes.",
     },
     "diskBytes": {
       type: "integer",
       description: "What each instance may write. Without a flavor there is no limit. In bytes.",
+    },
+    "memoryReservationBytes": {
+      type: "integer",
+      description: "The memory that a worker keeps for each container; 0 for its limit, or else 64 MiB. In bytes.",
     },
     "backendNetwork": {
       type: "string",
@@ -6542,6 +6596,11 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "array",
       default: [],
       description: "Ports that the instance publishes on its worker, without a load balancer, such as UDP ports. They make a service stateful.",
+    },
+    "hostFolders": {
+      type: "array",
+      default: [],
+      description: "Folders of a worker to mount, which an administrator has allowed there. They make a service stateful, and keep it on that worker. Covey neither backs them up nor replicates them.",
     },
     "stateful": {
       type: "boolean",
@@ -6815,6 +6874,16 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: false,
       description: "Whether it reaches nothing outside its private network.",
     },
+    "networkNames": {
+      type: "array",
+      default: [],
+      description: "Names under which services in other private networks can join it. A project's services have the names that Docker gives their networks.",
+    },
+    "externalNetworks": {
+      type: "array",
+      default: [],
+      description: "It exchanges traffic with all services and jobs that have one of these names, as a network name or an external network, whichever private network they are in.",
+    },
     "aliases": {"type":"array","default":[],"description":"Further host names in its network."},
     "rollout.mode": {
       type: "string",
@@ -6957,15 +7026,19 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "cpuMillis": {
       type: "integer",
-      description: "The processor limit of each instance. Without a flavor it defaults to one processor. In thousandths.",
+      description: "The processor limit of each instance. Without a flavor a container has none, as with 0. In thousandths.",
     },
     "memoryBytes": {
       type: "integer",
-      description: "The memory limit of each instance. Without a flavor it defaults to 512 MiB. In bytes.",
+      description: "The memory limit of each instance. Without a flavor a container has none, as with 0. In bytes.",
     },
     "diskBytes": {
       type: "integer",
       description: "What each instance may write. Without a flavor there is no limit. In bytes.",
+    },
+    "memoryReservationBytes": {
+      type: "integer",
+      description: "The memory that a worker keeps for each container; 0 for its limit, or else 64 MiB. In bytes.",
     },
     "backendNetwork": {
       type: "string",
@@ -7061,6 +7134,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "hostPorts": {
       type: "array",
       description: "Ports that the instance publishes on its worker, without a load balancer, such as UDP ports. They make a service stateful.",
+    },
+    "hostFolders": {
+      type: "array",
+      description: "Folders of a worker to mount, which an administrator has allowed there. They make a service stateful, and keep it on that worker. Covey neither backs them up nor replicates them.",
     },
     "stateful": {
       type: "boolean",
@@ -7278,6 +7355,14 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "internalOnly": {
       type: "boolean",
       description: "Whether it reaches nothing outside its private network.",
+    },
+    "networkNames": {
+      type: "array",
+      description: "Names under which services in other private networks can join it. A project's services have the names that Docker gives their networks.",
+    },
+    "externalNetworks": {
+      type: "array",
+      description: "It exchanges traffic with all services and jobs that have one of these names, as a network name or an external network, whichever private network they are in.",
     },
     "aliases": {"type":"array","description":"Further host names in its network."},
     "rollout.mode": {
@@ -7852,6 +7937,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "array",
       enum: ["vpn","instances","balancer"],
       description: "What it may be given as a worker. A purpose that is in use cannot be removed.",
+    },
+    "hostFolders": {
+      type: "array",
+      description: "The folders of its machine that services may mount, with everything below them. Every operator can then read and write their files as root.",
     },
     "trafficQuotaBytes": {
       type: "integer",
@@ -9256,17 +9345,17 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "cpuMillis": {
       type: "integer",
-      minimum: 10,
+      minimum: 0,
       maximum: 1024000,
       default: 1000,
-      description: "The processor limit. In thousandths.",
+      description: "The processor limit; 0 for none. In thousandths.",
     },
     "memoryBytes": {
       type: "integer",
       required: true,
-      minimum: 6291456,
+      minimum: 0,
       maximum: 17592186044416,
-      description: "The memory limit. In bytes.",
+      description: "The memory limit; 0 for none. In bytes.",
     },
     "diskBytes": {
       type: "integer",
@@ -9274,6 +9363,13 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       maximum: 17592186044416,
       default: 0,
       description: "Disk space to reserve. In bytes.",
+    },
+    "memoryReservationBytes": {
+      type: "integer",
+      minimum: 0,
+      maximum: 17592186044416,
+      default: 0,
+      description: "The memory that a worker keeps for a container; 0 for its limit, or else 64 MiB. In bytes.",
     },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
@@ -9367,6 +9463,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "diskBytes": {
       type: "integer",
       description: "The size of a virtual machine's root disk, or what a container may write. In bytes.",
+    },
+    "memoryReservationBytes": {
+      type: "integer",
+      description: "The memory that its worker keeps for a container; 0 for its limit, or else 64 MiB. In bytes.",
     },
     "running": {"type":"boolean","default":true,"description":"Whether it should run."},
     "backendNetwork": {
@@ -9590,6 +9690,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "diskBytes": {
       type: "integer",
       description: "The size of a virtual machine's root disk, or what a container may write. In bytes.",
+    },
+    "memoryReservationBytes": {
+      type: "integer",
+      description: "The memory that its worker keeps for a container; 0 for its limit, or else 64 MiB. In bytes.",
     },
     "running": {"type":"boolean","description":"Whether it should run."},
     "backendNetwork": {
@@ -10109,15 +10213,19 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "cpuMillis": {
       type: "integer",
-      description: "The processor limit of each instance. Without a flavor it defaults to one processor. In thousandths.",
+      description: "The processor limit of each instance. Without a flavor a container has none, as with 0. In thousandths.",
     },
     "memoryBytes": {
       type: "integer",
-      description: "The memory limit of each instance. Without a flavor it defaults to 512 MiB. In bytes.",
+      description: "The memory limit of each instance. Without a flavor a container has none, as with 0. In bytes.",
     },
     "diskBytes": {
       type: "integer",
       description: "What each instance may write. Without a flavor there is no limit. In bytes.",
+    },
+    "memoryReservationBytes": {
+      type: "integer",
+      description: "The memory that a worker keeps for each container; 0 for its limit, or else 64 MiB. In bytes.",
     },
     "backendNetwork": {
       type: "string",
@@ -10213,6 +10321,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "hostPorts": {
       type: "array",
       description: "Ports that the instance publishes on its worker, without a load balancer, such as UDP ports. They make a service stateful.",
+    },
+    "hostFolders": {
+      type: "array",
+      description: "Folders of a worker to mount, which an administrator has allowed there. They make a service stateful, and keep it on that worker. Covey neither backs them up nor replicates them.",
     },
     "stateful": {
       type: "boolean",
@@ -10431,6 +10543,14 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "boolean",
       description: "Whether it reaches nothing outside its private network.",
     },
+    "networkNames": {
+      type: "array",
+      description: "Names under which services in other private networks can join it. A project's services have the names that Docker gives their networks.",
+    },
+    "externalNetworks": {
+      type: "array",
+      description: "It exchanges traffic with all services and jobs that have one of these names, as a network name or an external network, whichever private network they are in.",
+    },
     "aliases": {"type":"array","description":"Further host names in its network."},
     "rollout.mode": {
       type: "string",
@@ -10529,15 +10649,19 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "cpuMillis": {
       type: "integer",
-      description: "The processor limit of each instance. Without a flavor it defaults to one processor. In thousandths.",
+      description: "The processor limit of each instance. Without a flavor a container has none, as with 0. In thousandths.",
     },
     "memoryBytes": {
       type: "integer",
-      description: "The memory limit of each instance. Without a flavor it defaults to 512 MiB. In bytes.",
+      description: "The memory limit of each instance. Without a flavor a container has none, as with 0. In bytes.",
     },
     "diskBytes": {
       type: "integer",
       description: "What each instance may write. Without a flavor there is no limit. In bytes.",
+    },
+    "memoryReservationBytes": {
+      type: "integer",
+      description: "The memory that a worker keeps for each container; 0 for its limit, or else 64 MiB. In bytes.",
     },
     "backendNetwork": {
       type: "string",
@@ -10654,6 +10778,11 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "array",
       default: [],
       description: "Ports that the instance publishes on its worker, without a load balancer, such as UDP ports. They make a service stateful.",
+    },
+    "hostFolders": {
+      type: "array",
+      default: [],
+      description: "Folders of a worker to mount, which an administrator has allowed there. They make a service stateful, and keep it on that worker. Covey neither backs them up nor replicates them.",
     },
     "stateful": {
       type: "boolean",
@@ -10917,6 +11046,16 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: false,
       description: "Whether it reaches nothing outside its private network.",
     },
+    "networkNames": {
+      type: "array",
+      default: [],
+      description: "Names under which services in other private networks can join it. A project's services have the names that Docker gives their networks.",
+    },
+    "externalNetworks": {
+      type: "array",
+      default: [],
+      description: "It exchanges traffic with all services and jobs that have one of these names, as a network name or an external network, whichever private network they are in.",
+    },
     "aliases": {"type":"array","default":[],"description":"Further host names in its network."},
     "rollout.mode": {
       type: "string",
@@ -11002,15 +11141,19 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "cpuMillis": {
       type: "integer",
-      description: "The processor limit of each instance. Without a flavor it defaults to one processor. In thousandths.",
+      description: "The processor limit of each instance. Without a flavor a container has none, as with 0. In thousandths.",
     },
     "memoryBytes": {
       type: "integer",
-      description: "The memory limit of each instance. Without a flavor it defaults to 512 MiB. In bytes.",
+      description: "The memory limit of each instance. Without a flavor a container has none, as with 0. In bytes.",
     },
     "diskBytes": {
       type: "integer",
       description: "What each instance may write. Without a flavor there is no limit. In bytes.",
+    },
+    "memoryReservationBytes": {
+      type: "integer",
+      description: "The memory that a worker keeps for each container; 0 for its limit, or else 64 MiB. In bytes.",
     },
     "backendNetwork": {
       type: "string",
@@ -11106,6 +11249,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "hostPorts": {
       type: "array",
       description: "Ports that the instance publishes on its worker, without a load balancer, such as UDP ports. They make a service stateful.",
+    },
+    "hostFolders": {
+      type: "array",
+      description: "Folders of a worker to mount, which an administrator has allowed there. They make a service stateful, and keep it on that worker. Covey neither backs them up nor replicates them.",
     },
     "stateful": {
       type: "boolean",
@@ -11316,6 +11463,14 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "boolean",
       description: "Whether it reaches nothing outside its private network.",
     },
+    "networkNames": {
+      type: "array",
+      description: "Names under which services in other private networks can join it. A project's services have the names that Docker gives their networks.",
+    },
+    "externalNetworks": {
+      type: "array",
+      description: "It exchanges traffic with all services and jobs that have one of these names, as a network name or an external network, whichever private network they are in.",
+    },
     "aliases": {"type":"array","description":"Further host names in its network."},
     "rollout.mode": {
       type: "string",
@@ -11421,15 +11576,19 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "cpuMillis": {
       type: "integer",
-      description: "The processor limit of each instance. Without a flavor it defaults to one processor. In thousandths.",
+      description: "The processor limit of each instance. Without a flavor a container has none, as with 0. In thousandths.",
     },
     "memoryBytes": {
       type: "integer",
-      description: "The memory limit of each instance. Without a flavor it defaults to 512 MiB. In bytes.",
+      description: "The memory limit of each instance. Without a flavor a container has none, as with 0. In bytes.",
     },
     "diskBytes": {
       type: "integer",
       description: "What each instance may write. Without a flavor there is no limit. In bytes.",
+    },
+    "memoryReservationBytes": {
+      type: "integer",
+      description: "The memory that a worker keeps for each container; 0 for its limit, or else 64 MiB. In bytes.",
     },
     "backendNetwork": {
       type: "string",
@@ -11542,6 +11701,11 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: [],
       description: "The volumes to mount. They make a service stateful.",
     },
+    "hostFolders": {
+      type: "array",
+      default: [],
+      description: "Folders of a worker to mount, which an administrator has allowed there. They make a service stateful, and keep it on that worker. Covey neither backs them up nor replicates them.",
+    },
     "together": {
       type: "string",
       default: "",
@@ -11574,6 +11738,16 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: false,
       description: "Whether it reaches nothing outside its private network.",
     },
+    "networkNames": {
+      type: "array",
+      default: [],
+      description: "Names under which services in other private networks can join it. A project's services have the names that Docker gives their networks.",
+    },
+    "externalNetworks": {
+      type: "array",
+      default: [],
+      description: "It exchanges traffic with all services and jobs that have one of these names, as a network name or an external network, whichever private network they are in.",
+    },
     "stopped": {
       type: "boolean",
       default: false,
@@ -11597,15 +11771,19 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "cpuMillis": {
       type: "integer",
-      description: "The processor limit of each instance. Without a flavor it defaults to one processor. In thousandths.",
+      description: "The processor limit of each instance. Without a flavor a container has none, as with 0. In thousandths.",
     },
     "memoryBytes": {
       type: "integer",
-      description: "The memory limit of each instance. Without a flavor it defaults to 512 MiB. In bytes.",
+      description: "The memory limit of each instance. Without a flavor a container has none, as with 0. In bytes.",
     },
     "diskBytes": {
       type: "integer",
       description: "What each instance may write. Without a flavor there is no limit. In bytes.",
+    },
+    "memoryReservationBytes": {
+      type: "integer",
+      description: "The memory that a worker keeps for each container; 0 for its limit, or else 64 MiB. In bytes.",
     },
     "backendNetwork": {
       type: "string",
@@ -11698,6 +11876,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "array",
       description: "The volumes to mount. They make a service stateful.",
     },
+    "hostFolders": {
+      type: "array",
+      description: "Folders of a worker to mount, which an administrator has allowed there. They make a service stateful, and keep it on that worker. Covey neither backs them up nor replicates them.",
+    },
     "together": {"type":"string","description":"Affinity group: its instances share a worker."},
     "files": {
       type: "array",
@@ -11720,6 +11902,14 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "internalOnly": {
       type: "boolean",
       description: "Whether it reaches nothing outside its private network.",
+    },
+    "networkNames": {
+      type: "array",
+      description: "Names under which services in other private networks can join it. A project's services have the names that Docker gives their networks.",
+    },
+    "externalNetworks": {
+      type: "array",
+      description: "It exchanges traffic with all services and jobs that have one of these names, as a network name or an external network, whichever private network they are in.",
     },
     "stopped": {
       type: "boolean",
