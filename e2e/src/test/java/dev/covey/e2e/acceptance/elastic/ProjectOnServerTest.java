@@ -163,7 +163,7 @@ final class ProjectOnServerTest {
         assertThat(lab.run("player", "covey project show player")).contains("not protected");
         assertThat(lab.tried("player", "covey instance migrate player-app-1 one")
                         .output())
-                .contains("/mnt/media");
+                .contains("mounts a folder of its worker");
         assertThat(lab.tried("player", "OTHER=out covey project deploy").exit())
                 .as("a symlink that leaves the folder")
                 .isEqualTo(1);
@@ -196,7 +196,7 @@ final class ProjectOnServerTest {
     @Test
     @Order(7)
     void underPressureTheServiceFurthestAboveItsReservationIsKilled() {
-        lab.run(".", "covey node update two --purposes vpn,balancer");
+        lab.run(".", "covey project delete late --yes && covey project delete shop --yes && covey node drain two");
         lab.write("/root/greedy/compose.yaml", """
             services:
               db:
@@ -206,7 +206,7 @@ final class ProjectOnServerTest {
                 stop_signal: SIGKILL
               hog: {image: %1$s, command: sleep 999, stop_signal: SIGKILL, mem_reservation: 16m}
             """.formatted(ApplicationLab.IMAGE));
-        lab.run("greedy", "covey project delete late --yes && covey project delete shop --yes && covey project deploy");
+        lab.run("greedy", "covey project deploy");
         String database = one.run("pgrep -f '^dd if=/dev/zero bs=220M'");
 
         try (var _ = new SmallMemory(one)) {

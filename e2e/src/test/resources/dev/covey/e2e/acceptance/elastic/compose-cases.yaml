@@ -121,9 +121,9 @@ services:
     command: httpd -f -h /var/seeded
     container_name: the-database
     networks: {default: {aliases: [store]}}
-  app: {<<: *box, hostname: front-desk, extra_hosts: ["printer:10.9.9.9"]}
+  app: {<<: *box, hostname: front-desk}
 x-probe: >
-  hostname; grep -o ^10.9.9.9 /etc/hosts;
+  hostname;
   for name in db store the-database; do echo $name $(timeout 3 wget -qO- $name/file); done
 x-shows: the-database seed
 --- # networks
