@@ -56,15 +56,15 @@ record ApplicationsBench(BenchReport report) {
                 return "code-0 " + os.environ["GREETING"]
             END
             image() {
-                echo %1$s >/root/$1/size
+                echo $size >/root/$1/size
                 tar -C /root/$1 -c . | podman import -q -c 'ENV PATH=/usr/lib/postgresql/15/bin:/usr/bin' \\
                     -c "STOPSIGNAL $3" -c "CMD $4" - $1
                 mkdir -p /mnt/pad/files && cd /mnt/pad
-                find $2 -type f -printf '%%s %%p\\n' |
-                    awk -v left=$((%2$d - $(du -sm /root/$1 | cut -f1))) '(left -= $1 / 2^20) > 0 { print $2 }' |
+                find $2 -type f -printf '%s %p\\n' |
+                    awk -v left=$((megabytes - $(du -sm /root/$1 | cut -f1))) '(left -= $1 / 2^20) > 0 { print $2 }' |
                     tar -c -T - 2>/dev/null | tar -C files -x 2>/dev/null || :
-                printf 'FROM %%s\\nCOPY files /files\\n' $1 >Dockerfile
-                podman build -q -t localhost:5000/$1:%1$s . && podman push -q localhost:5000/$1:%1$s
+                printf 'FROM %s\\nCOPY files /files\\n' $1 >Dockerfile
+                podman build -q -t localhost:5000/$1:$size . && podman push -q localhost:5000/$1:$size
                 cd / && rm -r /mnt/pad
             }
             image postgres /usr/lib/x86_64-linux-gnu SIGINT '["/bin/sh", "/app/start.sh"]'
@@ -85,7 +85,7 @@ record ApplicationsBench(BenchReport report) {
             """;
 
     private static final String SERVES =
-            "timeout 40 sh -c 'until curl -fs 127.0.0.1:8000 | grep -q %s; do sleep 0.05; done'";
+            "timeout 40 sh -c 'until curl -fs 127.0.0.1:8000 | grep -q $PAGE; do sleep 0.05; done'";
 
     void run() {
         TestMachines.play(machines -> {
@@ -132,7 +132,7 @@ record ApplicationsBench(BenchReport report) {
                 "podman run -d --replace --name web --network plain -p 8000:8000 -e GREETING ";
 
         void run(int megabytes) {
-            lab.run(".", IMAGES.formatted(size, megabytes));
+            lab.run(".", "size=%s megabytes=%d\n".formatted(size, megabytes) + IMAGES);
             lab.write(
                     "/root/%s/Dockerfile".formatted(size),
                     "FROM localhost:5000/flask:%s\nCOPY site_app.py /app/".formatted(size));
@@ -176,8 +176,9 @@ record ApplicationsBench(BenchReport report) {
             shell("cp /root/flask/app/site_app.py . && podman rmi --all --force; sync");
             double firstSeconds = timed("first", first, "first");
             String probe =
-                    "sh -c 'cd /root/%s; for _ in $(seq 20000); do curl -fs -m 10 -o /dev/null 127.0.0.1:8000 || echo; sleep 0.1; done >failures'";
-            try (RunningProcess _ = lab.server().start("probe", probed ? probe.formatted(size) : "true")) {
+                    "sh -c 'cd /root/%s; for _ in $(seq 20000); do curl -fs -m 10 -o /dev/null 127.0.0.1:8000 || echo; sleep 0.1; done >failures'"
+                            .formatted(size);
+            try (RunningProcess _ = lab.server().start("probe", probed ? probe : "true")) {
                 double variableSeconds = median(round -> timed("v" + round, variable, "v" + round));
                 // The first build sends all layers, and is not counted.
                 var _ = timed("built", code, "built");
@@ -190,7 +191,7 @@ record ApplicationsBench(BenchReport report) {
 
         /** The pause before each round lets the last one's old instance end. */
         private double median(IntToDoubleFunction round) {
-            return BenchReport.middle(IntStream.rangeClosed(1, report.times(3, 5))
+            return BenchReport.middle(IntStream.rangeClosed(1, 3)
                     .mapToObj(number -> {
                         TaskRunner.pause(Duration.ofSeconds(2));
                         return round.applyAsDouble(number);
@@ -200,7 +201,7 @@ record ApplicationsBench(BenchReport report) {
 
         private double timed(String greeting, String command, String page) {
             return seconds(
-                    () -> shell("export GREETING=%s; %s && %s".formatted(greeting, command, SERVES.formatted(page))));
+                    () -> shell("export GREETING=%s PAGE=%s; %s && %s".formatted(greeting, page, command, SERVES)));
         }
 
         /** The third database is Podman's on a loop device, as Covey's volumes are. */
@@ -220,7 +221,7 @@ record ApplicationsBench(BenchReport report) {
                     shell("timeout 60 sh -c 'until %s -iq -s 10; do sleep 1; done'; sync".formatted(pgbench(each))));
             for (int clients : List.of(8, 1)) {
                 Map<String, List<Double>> rates = new HashMap<>();
-                for (int round = 0; round < report.times(3, 7); round++) {
+                for (int round = 0; round < report.times(3, 5); round++) {
                     containers.forEach(each -> rates.computeIfAbsent(each, _ -> new ArrayList<>())
                             .add(Double.valueOf(shell(pgbench(each)
                                     + " -n -T 2 -c %d | sed -n 's/^tps = \\([0-9.]*\\).*/\\1/p'".formatted(clients)))));

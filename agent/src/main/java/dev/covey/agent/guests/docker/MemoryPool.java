@@ -73,10 +73,16 @@ public final class MemoryPool implements StepLoop.Step {
             return docker.request("GET", "/info").json().path("CgroupDriver").asString("");
         }
         return programs.find("podman").isEmpty()
+                        || UnconfinedCommand.run(
+                                        Duration.ofMinutes(1),
+                                        List.of(
+                                                "podman",
+                                                "--log-level=error",
+                                                "info",
+                                                "--format={{.Host.CgroupManager}}"))
+                                .endsWith("systemd")
                 ? "systemd"
-                : programs.output("podman", "--log-level=error", "info", "--format={{.Host.CgroupManager}}")
-                        .lines()
-                        .reduce("", (_, last) -> last);
+                : "cgroupfs";
     }
 
     /** Notes a running container. It is forgotten when it has no process. */
@@ -89,7 +95,7 @@ public final class MemoryPool implements StepLoop.Step {
     @Override
     public synchronized Duration step(long now) {
         Map<String, List<String>> processes = new HashMap<>();
-        for (String container : reserved.keySet()) {
+        for (String container : List.copyOf(reserved.keySet())) {
             List<String> found = groups.processes(container);
             if (found.isEmpty()) {
                 reserved.remove(container);

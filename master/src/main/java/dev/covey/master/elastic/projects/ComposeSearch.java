@@ -47,10 +47,11 @@ record ComposeSearch(Map<String, ForeignApplication> found, List<String> notes) 
 
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(15);
 
-    /** Asks all ready workers at once, unless the project has run under Covey. Blocks. */
+    /** Asks all ready workers at once, unless the project has services. Blocks. */
     static ComposeSearch run(
             String project, ProjectDefinition definition, Resources resources, NodeRequestBroker broker) {
-        if (!FeatureLevel.isKnownToReach(resources.view(), 3) || hasRun(project, resources)) {
+        if (!FeatureLevel.isKnownToReach(resources.view(), 3)
+                || !owned(project, resources).services().isEmpty()) {
             return NOTHING;
         }
 
@@ -82,17 +83,21 @@ record ComposeSearch(Map<String, ForeignApplication> found, List<String> notes) 
         return new ComposeSearch(found, List.copyOf(notes));
     }
 
-    /** The volumes of a deleted project are newer than the originals that it has left. */
-    private static boolean hasRun(String project, Resources resources) {
-        ProjectSpec owned = resources
+    private static ProjectSpec owned(String project, Resources resources) {
+        return resources
                 .named(ElasticKinds.PROJECT, project)
                 .map(Resource::spec)
                 .orElseGet(() -> TrashedProjects.inheritance(resources, project));
-        return !owned.services().isEmpty()
-                || owned.volumes().values().stream()
-                        .flatMap(volume -> resources.get(GuestKinds.VOLUME, volume.id()).stream())
-                        .anyMatch(volume ->
-                                volume.spec().holdsData() && !volume.spec().inTrash());
+    }
+
+    /** Returns the names of the volumes with data that an earlier project of this name has left. */
+    private static List<String> leftVolumes(String project, Resources resources) {
+        return owned(project, resources).volumes().values().stream()
+                .flatMap(volume -> resources.get(GuestKinds.VOLUME, volume.id()).stream())
+                .filter(volume -> volume.spec().holdsData() && !volume.spec().inTrash())
+                .map(Resource::name)
+                .sorted()
+                .toList();
     }
 
     private static boolean hasEngine(Resource<NodeSpec, NodeStatus> node, Resources resources) {
@@ -123,8 +128,15 @@ record ComposeSearch(Map<String, ForeignApplication> found, List<String> notes) 
         return volume.name().isEmpty() ? project + "_" + volume.key() : volume.name();
     }
 
-    /** Returns the order with the takeover of what was found, or throws if several workers run the application. */
+    /** Returns the order with the takeover of what was found, or throws if it is unclear whose data counts. */
     DeployOrder applyTo(DeployOrder order, Resources resources) {
+        List<String> left = found.isEmpty() ? List.of() : leftVolumes(order.name(), resources);
+        if (!left.isEmpty()) {
+            throw CommandPreconditions.conflict(
+                    "two_copies",
+                    "This application has data under Compose, and in the volumes %s from an earlier deploy. To take it over again, move those to the trash with 'covey volume delete'. To go on with them, remove the original with 'docker compose down --volumes'."
+                            .formatted(String.join(", ", left)));
+        }
         List<String> running = found.entrySet().stream()
                 .filter(each -> each.getValue().containers().stream().anyMatch(ForeignContainer::running))
                 .map(Map.Entry::getKey)

@@ -173,7 +173,7 @@ record ComposeTakeover(String node, List<ForeignContainer> containers, Map<Strin
             return "done";
         });
         job.log(
-                "The originals are stopped and unchanged. To go back, delete the project and run 'docker compose start'. Otherwise remove them with 'docker compose down'.");
+                "The originals are stopped and unchanged. To go back, delete the project with its volumes and run 'docker compose start'. Otherwise remove them with 'docker compose down'.");
 
         long since = owner.rollouts().clock().nanos();
         while (usage(job.resources()).stream()

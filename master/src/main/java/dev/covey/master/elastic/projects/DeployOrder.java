@@ -77,7 +77,10 @@ record DeployOrder(
         var target = new ProjectTarget(
                 id,
                 name,
-                ProjectDefinitions.complete(definition, previous),
+                ProjectDefinitions.complete(
+                        definition,
+                        previous,
+                        changes.resources().require(ElasticKinds.PROJECT, id).spec()),
                 pulled,
                 previous,
                 versions.stream()

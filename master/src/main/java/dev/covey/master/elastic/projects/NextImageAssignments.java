@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Has workers import the images of a deploy while its first services start, so that those which depend on them do not
@@ -106,7 +105,7 @@ public record NextImageAssignments(DispatchContext context) implements Assignmen
                 .toList();
         return workers.size() == 1
                 ? Optional.of(workers.getFirst())
-                : Stream.ofNullable(project.services().get(service))
+                : Optional.ofNullable(project.services().get(service)).stream()
                         .flatMap(id -> ProjectPlan.members(resources, id))
                         .filter(member -> member.spec().updatesInPlace())
                         .flatMap(member -> member.status().stream())

@@ -5,6 +5,7 @@ import dev.covey.model.elastic.ProjectDefinition.FileDefinition;
 import dev.covey.model.elastic.ProjectDefinition.MountDefinition;
 import dev.covey.model.elastic.ProjectDefinition.ServiceDefinition;
 import dev.covey.model.elastic.ProjectDefinition.VolumeDefinition;
+import dev.covey.model.elastic.ProjectSpec;
 import dev.covey.model.guests.storage.HostFolder;
 import dev.covey.model.json.Json;
 import java.util.ArrayList;
@@ -30,7 +31,8 @@ final class ProjectDefinitions {
     private ProjectDefinitions() {}
 
     /** Returns a definition in which all who share a volume with a protected service are protected too. */
-    static ProjectDefinition complete(ProjectDefinition asked, Optional<ProjectDefinition> previous) {
+    static ProjectDefinition complete(
+            ProjectDefinition asked, Optional<ProjectDefinition> previous, ProjectSpec owned) {
         Map<String, VolumeDefinition> volumes = new LinkedHashMap<>();
         asked.volumes().forEach(volume -> volumes.put(volume.key(), volume));
         List<ServiceDefinition> services = new ArrayList<>();
@@ -39,14 +41,20 @@ final class ProjectDefinitions {
                     && sharers(asked, service).stream()
                             .anyMatch(each ->
                                     each.settings().path("protect").asString("").equalsIgnoreCase("true"));
-            Stream<String> kept = previous.flatMap(old -> old.service(service.name())).stream()
-                    .flatMap(old -> old.volumes().stream())
-                    .filter(mount -> mount.volume().startsWith(DECLARED_VOLUME))
-                    .map(MountDefinition::path);
+            String own = DECLARED_VOLUME + service.name();
+            // A service that comes back finds what a takeover has copied from its image's VOLUMEs.
+            Stream<String> kept = previous.flatMap(old -> old.service(service.name()))
+                    .map(old -> old.volumes().stream()
+                            .filter(mount -> mount.volume().startsWith(DECLARED_VOLUME))
+                            .map(MountDefinition::path))
+                    .orElseGet(() -> owned.volumes().keySet().stream()
+                            .filter(key -> key.startsWith(own + "/"))
+                            .map(key -> key.substring(own.length()))
+                            .sorted());
 
             List<MountDefinition> mounts = new ArrayList<>(service.volumes());
             kept.filter(path -> !isCovered(service, path)).forEach(path -> {
-                String key = DECLARED_VOLUME + service.name() + path;
+                String key = own + path;
                 volumes.putIfAbsent(key, new VolumeDefinition(key, "", false, "", Json.object()));
                 mounts.add(new MountDefinition(key, path, false));
             });

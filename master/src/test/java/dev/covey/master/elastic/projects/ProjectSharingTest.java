@@ -60,6 +60,44 @@ final class ProjectSharingTest {
     }
 
     @Test
+    void afterAReturnToComposeNeitherCopyOfTheDataIsChosenSilently() {
+        cluster.deploy("shop", DATABASE);
+        var volume = cluster.resources().find(GuestKinds.VOLUME, "shop-data");
+        cluster.seed.commit(cluster.transaction().update(volume, volume.spec().withHoldsData(true)));
+        cluster.delete("shop", false);
+        cluster.api.worker.underCompose = ORIGINAL;
+
+        assertThat(ProjectFixture.takeOver(cluster.root, "shop", definition(DATABASE), SOURCE)
+                        .text())
+                .contains("two_copies", "shop-data");
+    }
+
+    @Test
+    void anUnnamedVolumeThatWasTakenOverIsMountedAgainAfterADeletion() {
+        cluster.api.worker.underCompose = ORIGINAL;
+        cluster.carryOut(ProjectFixture.takeOver(cluster.root, "shop", definition(DATABASE), SOURCE));
+        var mounts = cluster.service("shop-db")
+                .member()
+                .onWorker()
+                .orElseThrow()
+                .options()
+                .volumes();
+        cluster.api.worker.underCompose = new ForeignApplication(List.of(), Map.of());
+        cluster.delete("shop", false);
+
+        cluster.deploy("shop", DATABASE);
+
+        assertThat(cluster.service("shop-db")
+                        .member()
+                        .onWorker()
+                        .orElseThrow()
+                        .options()
+                        .volumes())
+                .hasSize(2)
+                .isEqualTo(mounts);
+    }
+
+    @Test
     void aServiceHasNoLimitUnlessItsFileSetsOne() {
         cluster.deploy("shop", "services: {web: {image: a, mem_limit: 1g, cpus: 2}}");
         assertThat(sizeOf("shop-web")).isEqualTo(new FlavorSpec(2000, 1L << 30, 0));
