@@ -201,13 +201,13 @@ final class ProjectOnServerTest {
             services:
               db:
                 image: %1$s
-                command: sh -c 'dd if=/dev/zero bs=220M count=1 | sleep 999'
+                command: sh -c '/bin/dd if=/dev/zero bs=220M count=1 | sleep 999'
                 mem_reservation: 250m
                 stop_signal: SIGKILL
               hog: {image: %1$s, command: sleep 999, stop_signal: SIGKILL, mem_reservation: 16m}
             """.formatted(ApplicationLab.IMAGE));
         lab.run("greedy", "covey project deploy");
-        String database = one.run("pgrep -f '^dd if=/dev/zero bs=220M'");
+        String database = one.run("pgrep -f '^/bin/dd if=/dev/zero bs=220M'");
 
         try (var _ = new SmallMemory(one)) {
             // It is the smaller process, so the kernel alone would spare it.
@@ -218,7 +218,7 @@ final class ProjectOnServerTest {
                                             "covey project exec greedy hog -- sh -c 'dd if=/dev/zero of=/dev/null bs=200M count=1; echo $?'"))
                             .endsWith("137"));
         }
-        assertThat(one.run("pgrep -f '^dd if=/dev/zero bs=220M'")).isEqualTo(database);
+        assertThat(one.run("pgrep -f '^/bin/dd if=/dev/zero bs=220M'")).isEqualTo(database);
     }
 
     private String address(String instance) {
