@@ -36,6 +36,9 @@ final class StatusChecker {
                 steps.anyMatch(entry -> entry.is(StepKind.RESTORE, StepKind.BLACKOUT)
                         || (entry.kind().isFault() && event.text().contains("'" + entry.node() + "'")));
             case "volume_failover" -> steps.anyMatch(entry -> entry.kind().isFault() && !entry.master());
+            case "out_of_memory" ->
+                steps.anyMatch(entry -> entry.kind().isFault()
+                        || (entry.is(StepKind.HOSTILE) && event.text().contains("instance 'hostile'")));
             // No guest of this test exits cleanly by itself.
             case "instance_exited" ->
                 event.text().contains("as in a power cut")
