@@ -8,6 +8,7 @@ import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,10 +70,16 @@ public final class HostState implements AutoCloseable {
         listener = alerts;
     }
 
-    /** Returns the oldest problem that could not be repaired, and a recent repair. */
+    /**
+     * Returns the oldest problem that could not be repaired, and a recent repair. A silent engine comes last, because
+     * its checks also wait for the programs that the others run.
+     */
     public synchronized List<HostAlert> alerts() {
         return Stream.concat(
-                        problems.values().stream().limit(1).map(text -> new HostAlert(HostAlert.Cause.DEGRADED, text)),
+                        problems.values().stream()
+                                .sorted(Comparator.comparing(text -> text.startsWith(ResourceKeeper.ENGINE_SILENT)))
+                                .limit(1)
+                                .map(text -> new HostAlert(HostAlert.Cause.DEGRADED, text)),
                         lastRepair.stream().map(text -> new HostAlert(HostAlert.Cause.HOST_REPAIRED, text)))
                 .toList();
     }

@@ -16,6 +16,8 @@ import org.slf4j.LoggerFactory;
  * that changes the resource waits for a repair in progress.
  */
 public final class ResourceKeeper {
+
+    static final String ENGINE_SILENT = "Its container engine has not answered";
     private static final Logger LOG = LoggerFactory.getLogger(ResourceKeeper.class);
 
     /** A single failure may come from a container that has just stopped. */
@@ -126,9 +128,7 @@ public final class ResourceKeeper {
         busySince = OptionalLong.of(since);
         HostResource kept = resource;
         if (kept != null && now - since >= OVERDUE.toNanos() && !isBroken()) {
-            String what = kept.asksEngine()
-                    ? "Its container engine has not answered"
-                    : "A check of its rules, routes and limits has not ended";
+            String what = kept.asksEngine() ? ENGINE_SILENT : "A check of its rules, routes and limits has not ended";
             host.failed(this, "%s in %d s. Run 'covey doctor' on that node.".formatted(what, OVERDUE.toSeconds()));
         }
     }
