@@ -1,4 +1,5 @@
 package dev.covey.compose;
+import java.util.stream.Stream;
 
 import dev.covey.model.ShellWords;
 import dev.covey.model.elastic.ProjectDefinition.DomainDefinition;
@@ -65,8 +66,7 @@ final class ComposeService {
             "dns_search",
             "domainname",
             "external_links",
-            "extra_hosts",
-            "group_add",
+            
             "isolation",
             "label_file",
             "labels",
@@ -177,7 +177,9 @@ final class ComposeService {
             case "working_dir" -> settings.put("workingDirectory", value.text());
             case "hostname" -> settings.put("hostname", value.text());
             case "stop_signal" -> settings.put("stopSignal", value.text().toUpperCase(Locale.ROOT));
-            case "init" -> settings.put("init", value.isTrue());
+            case "extra_hosts" -> readExtraHosts(value);
+case "group_add" -> value.names().forEach(settings.putArray("extraGroups")::add);
+case "init" -> settings.put("init", value.isTrue());
             case "read_only" -> settings.put("readOnlyRoot", value.isTrue());
             case "stdin_open", "tty" -> readTerminal(key, value);
             case "shm_size" -> settings.put("sharedMemoryBytes", value.bytes());
@@ -253,7 +255,15 @@ final class ComposeService {
         }
     }
 
-    private void readTerminal(String key, ComposeValue value) {
+    /** Reads a mapping, or a list of NAME=ADDRESS or NAME:ADDRESS. An IPv6 address may have brackets. */
+private void readExtraHosts(ComposeValue hosts) {
+Stream<String> entries = hosts.isMapping()
+ ? hosts.entries().entrySet().stream().flatMap(host -> host.getValue().names().stream().map((host.getKey() + "=")::concat))
+ : hosts.names().stream().map(entry -> entry.replaceFirst("\\s*[=:]\\s*", "="));
+entries.map(entry -> entry.replaceFirst("=\\[(.*)]$", "=$1")).distinct().forEach(settings.putArray("extraHosts")::add);
+}
+
+private void readTerminal(String key, ComposeValue value) {
         if (value.isTrue()) {
             settings.put("openStdin", true);
             if (key.equals("tty")) {

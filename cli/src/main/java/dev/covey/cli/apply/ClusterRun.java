@@ -1,4 +1,5 @@
 package dev.covey.cli.apply;
+import dev.covey.runtime.task.ShutdownHook;
 
 import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
@@ -32,7 +33,8 @@ public final class ClusterRun {
     private final String late;
     private final Api.Instance container;
     private final Optional<InputStream> input;
-    private volatile Optional<String> inputFailure = Optional.empty();
+    private volatile boolean hasEnded;
+private volatile Optional<String> inputFailure = Optional.empty();
 
     /**
      * Starts the run.
@@ -66,7 +68,8 @@ public final class ClusterRun {
             Api.Elastic.Run ended = outcome(new ApplyWaiter(client, notes, clock, timeout)
                             .until(cluster, reply -> outcome(reply).isPresent(), late))
                     .orElseThrow();
-            inputFailure.ifPresent(why -> {
+            hasEnded = true;
+inputFailure.ifPresent(why -> {
                 throw new CliException(ExitCode.FAILED, why);
             });
             if (ended.hasExitCode()) {
@@ -88,9 +91,11 @@ public final class ClusterRun {
                 .findFirst();
     }
 
-    /** Returns the API path of the container, once that has started. */
+    private String containerPath() { return DeclaredKind.INSTANCE.path() + "/" + ApiClient.encodeSegment(container.id()); }
+
+/** Returns the API path of the container, once that has started. */
     private String awaitStart(ApiClient own) {
-        String path = DeclaredKind.INSTANCE.path() + "/" + ApiClient.encodeSegment(container.id());
+        String path = containerPath();
         while (!Thread.currentThread().isInterrupted() && isUnstarted(own, path)) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
@@ -104,6 +109,7 @@ public final class ClusterRun {
     private void copyInput(ApiClient own, InputStream from) {
         var buffered = new PushbackInputStream(from);
         AtomicBoolean pending = new AtomicBoolean(hasData(buffered));
+ShutdownHook.onExit(() -> { if (pending.get() && !hasEnded) { cancel(client.copy(), containerPath()); } });
         String path = awaitStart(own);
         try {
             int _ = new InstanceOutputPrinter(OutputStream.nullOutputStream(), OutputStream.nullOutputStream())

@@ -20,7 +20,7 @@ record ContainerSettings(String node, DockerNetworks networks, ContainerMounts m
         DockerNetworks.publish(instance, container);
         ArrayNode binds = host.putArray("Binds");
         if (instance.hasNetwork()) {
-            networks.attach(docker, instance.getNetwork(), container);
+            networks.attach(docker, instance, container);
         } else {
             networks.attachAlone(docker, instance, container);
         }

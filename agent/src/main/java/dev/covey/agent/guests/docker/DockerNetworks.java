@@ -1,4 +1,7 @@
 package dev.covey.agent.guests.docker;
+import dev.covey.model.guests.ContainerProcess;
+import java.nio.file.Path;
+import java.util.stream.Stream;
 
 import dev.covey.agent.guests.docker.DockerConnection.Listed;
 import dev.covey.agent.guests.network.BridgeGateway;
@@ -77,13 +80,14 @@ final class DockerNetworks {
     }
 
     /** Configures a new container to join a network, creating the network if necessary. */
-    void attach(DockerConnection docker, NetworkAttachmentItem attachment, ObjectNode container) throws IOException {
+    void attach(DockerConnection docker, InstanceItem instance, ObjectNode container) throws IOException {
+NetworkAttachmentItem attachment = instance.getNetwork();
         String bridge = ensureNetwork(docker, attachment);
         container
                 .withObjectProperty("HostConfig")
                 .put("NetworkMode", bridge)
                 .withArrayProperty("Binds")
-                .add(files.file(bridge) + ":/etc/hosts:ro,z");
+                .add(hostsFile(instance) + ":/etc/hosts:ro,z");
         if (DnsmasqProcess.isAvailable(programs)) {
             String gateway = PrivateSubnet.parse(attachment.getRange()).gateway();
             container.withObjectProperty("HostConfig").putArray("Dns").add(gateway);
@@ -99,9 +103,17 @@ final class DockerNetworks {
     /** Writes the hosts file of a container's network again if it is missing. */
     void restoreHostsFile(InstanceItem instance) throws IOException {
         if (instance.hasNetwork()) {
-            files.file(BridgeNames.name(node, instance.getNetwork().getNetwork()));
-        }
-    }
+            var _ = hostsFile(instance); } }
+
+private Path hostsFile(InstanceItem instance) throws IOException {
+String gateway = PrivateSubnet.parse(instance.getNetwork().getRange()).gateway();
+return files.file(BridgeNames.name(node, instance.getNetwork().getNetwork()), extraHosts(instance, gateway).map(host -> host.getValue() + " " + host.getKey() + "\n").collect(Collectors.joining()));
+}
+
+/** Returns a container's own names, each with its address. */
+private static Stream<Map.Entry<String, String>> extraHosts(InstanceItem instance, String gateway) {
+return instance.getProcess().getExtraHostsList().stream().map(entry -> entry.split("=", 2)).map(parts -> Map.entry(parts[0], parts[1].equals(ContainerProcess.HOST_GATEWAY) ? gateway : parts[1]));
+}
 
     /**
      * Configures a new container that is in no network. It does not join the engine's default bridge, where the filter
@@ -112,7 +124,11 @@ final class DockerNetworks {
         if (!exists(docker, name)) {
             createWithAnyRange(docker, name);
         }
-        container.withObjectProperty("HostConfig").put("NetworkMode", name);
+        ObjectNode host = container.withObjectProperty("HostConfig").put("NetworkMode", name);
+if (instance.getProcess().getExtraHostsCount() > 0) {
+String gateway = docker.request("GET", "/networks/" + name).json().at("/IPAM/Config/0/Gateway").asString("");
+extraHosts(instance, gateway).forEach(each -> host.withArrayProperty("ExtraHosts").add(each.getKey() + ":" + each.getValue()));
+}
     }
 
     private void createWithAnyRange(DockerConnection docker, String name) throws IOException {

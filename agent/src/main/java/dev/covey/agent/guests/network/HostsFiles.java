@@ -1,4 +1,5 @@
 package dev.covey.agent.guests.network;
+import java.util.stream.Stream;
 
 import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.model.guests.NetworkNames;
@@ -19,7 +20,7 @@ import java.util.Map;
 
 /**
  * Maintains the hosts(5) files through which instances resolve each other's names. All containers of a network on this
- * worker share one file, so they also see instances that are added later. Thread-safe.
+ * worker share one file, so they also see instances that are added later. Those with entries of their own share a variant, which begins with these. Thread-safe.
  */
 public final class HostsFiles {
 
@@ -28,7 +29,10 @@ public final class HostsFiles {
             ::1 localhost ip6-localhost ip6-loopback
             """;
 
-    private final String node;
+    /** Ends the entries that a variant has before those of its network. */
+private static final String END_OF_OWN = "# The network's names follow.\n";
+
+private final String node;
     private final Path directory;
     private Map<String, String> known = Map.of();
 
@@ -44,33 +48,43 @@ public final class HostsFiles {
     }
 
     /** Returns the hosts file of a bridge, creating it if necessary. */
-    public synchronized Path file(String bridge) throws IOException {
-        Path file = directory.resolve(bridge);
-        if (!Files.exists(file)) {
-            Files.createDirectories(directory);
-            write(file, known.getOrDefault(bridge, LOCALHOST_ENTRIES));
-        }
-        return file;
-    }
+public Path file(String bridge) throws IOException { return file(bridge, ""); }
 
-    /** Deletes the hosts file of a bridge that no container uses. */
-    public synchronized void forget(String bridge) throws IOException {
-        Files.deleteIfExists(directory.resolve(bridge));
-    }
+/** The same for a container with lines of its own. */
+public synchronized Path file(String bridge, String own) throws IOException {
+Path file = directory.resolve(own.isEmpty() ? bridge : bridge + "." + BridgeNames.digest(own));
+if (!Files.exists(file)) {
+Files.createDirectories(directory);
+write(file, (own.isEmpty() ? "" : own + END_OF_OWN) + known.getOrDefault(bridge, LOCALHOST_ENTRIES));
+}
+return file;
+}
 
-    synchronized void update(List<SegmentItem> segments) throws IOException {
-        Map<String, String> now = new HashMap<>();
-        segments.forEach(s -> now.put(BridgeNames.name(node, s.getNetwork()), text(s)));
-        for (Map.Entry<String, String> each : now.entrySet()) {
-            Path file = directory.resolve(each.getKey());
-            if (!each.getValue().equals(known.get(each.getKey())) && Files.exists(file)) {
-                write(file, each.getValue());
-            }
-        }
-        known = now;
-    }
+/** Deletes the hosts files of a bridge that no container uses. */
+public synchronized void forget(String bridge) throws IOException {
+for (Path file : filesOf(bridge)) { Files.deleteIfExists(file); }
+}
 
-    /** Returns the content of a network's hosts file; only localhost for an unknown network. */
+private List<Path> filesOf(String bridge) {
+return Stream.ofNullable(directory.toFile().list((_, name) -> (name + ".").startsWith(bridge + "."))).flatMap(Stream::of).map(directory::resolve).toList();
+}
+
+synchronized void update(List<SegmentItem> segments) throws IOException {
+Map<String, String> now = new HashMap<>();
+segments.forEach(s -> now.put(BridgeNames.name(node, s.getNetwork()), text(s)));
+for (Map.Entry<String, String> each : now.entrySet()) {
+if (!each.getValue().equals(known.get(each.getKey()))) {
+for (Path file : filesOf(each.getKey())) {
+String old = Files.readString(file);
+int end = old.indexOf(END_OF_OWN);
+write(file, (end < 0 ? "" : old.substring(0, end) + END_OF_OWN) + each.getValue());
+}
+}
+}
+known = now;
+}
+
+/** Returns the content of a network's hosts file; only localhost for an unknown network. */
     public synchronized String entries(String network) {
         return known.getOrDefault(BridgeNames.name(node, network), LOCALHOST_ENTRIES);
     }

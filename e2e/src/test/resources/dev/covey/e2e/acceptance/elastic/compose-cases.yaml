@@ -126,6 +126,17 @@ x-probe: >
   hostname;
   for name in db store the-database; do echo $name $(timeout 3 wget -qO- $name/file); done
 x-shows: the-database seed
+--- # extra-hosts
+services:
+  db: {<<: *box, command: httpd -f -h /var/seeded}
+  app: {<<: *box, extra_hosts: ["printer:10.9.9.9", "six:2001:db8::7"]}
+x-probe: awk '/printer|six/ { print $1, $2 }' /etc/hosts; timeout 3 wget -qO- db/file
+x-shows: "10.9.9.9 printer\n2001:db8::7 six\nseed"
+--- # groups
+services:
+  app: {<<: *box, user: "1234:5678", group_add: [media, "777"]}
+x-probe: grep Groups /proc/1/status | grep -ow '44\|777'
+x-shows: "44\n777"
 --- # networks
 services:
   db: {<<: *box, command: httpd -f -h /var/seeded, networks: [back]}

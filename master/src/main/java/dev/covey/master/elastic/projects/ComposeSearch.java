@@ -47,7 +47,7 @@ record ComposeSearch(Map<String, ForeignApplication> found, List<String> notes) 
 
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(15);
 
-    /** Asks all ready workers at once, unless the project has services. Blocks. */
+    /** Asks all ready workers at once, unless the project has services. Throws if one is silent and data is at stake. Blocks. */
     static ComposeSearch run(
             String project, ProjectDefinition definition, Resources resources, NodeRequestBroker broker) {
         if (!FeatureLevel.isKnownToReach(resources.view(), 3)
@@ -64,7 +64,7 @@ record ComposeSearch(Map<String, ForeignApplication> found, List<String> notes) 
         Map<String, ForeignApplication> found = new ConcurrentSkipListMap<>();
         Set<String> notes = new ConcurrentSkipListSet<>();
         var workers = resources.stream(CoreKinds.NODE)
-                .filter(node -> hasEngine(node, resources))
+                .filter(node -> hasEngine(node, resources) && node.spec().availability() == NodeSpec.Availability.ACTIVE)
                 .toList();
         Semaphore ended = new Semaphore(0);
         try (TaskRunner tasks = new TaskRunner("compose-search")) {
@@ -72,7 +72,7 @@ record ComposeSearch(Map<String, ForeignApplication> found, List<String> notes) 
                 try {
                     ask(broker, node.id(), request).ifPresent(answer -> found.put(node.id(), answer));
                 } catch (ProblemException e) {
-                    notes.add("Worker '%s' has not said whether it runs this application under Compose. %s"
+                    notes.add("Worker '%s' has not said whether it has this application under Compose. %s"
                             .formatted(node.name(), e.problem().message()));
                 } finally {
                     ended.release();
@@ -80,7 +80,10 @@ record ComposeSearch(Map<String, ForeignApplication> found, List<String> notes) 
             }));
             ended.acquireUninterruptibly(workers.size());
         }
-        return new ComposeSearch(found, List.copyOf(notes));
+        if (!notes.isEmpty() && !definition.volumes().isEmpty()) {
+throw CommandPreconditions.conflict("worker_silent", notes.iterator().next() + " The project might start without its data. Try again, or drain that worker.");
+}
+return new ComposeSearch(found, List.copyOf(notes));
     }
 
     private static ProjectSpec owned(String project, Resources resources) {

@@ -60,7 +60,7 @@ record ServiceRequest(ProjectTarget target, ServiceDefinition service, ChangeSeq
         fields.put("image", target.images().get(service.name()))
                 .put("backendNetwork", target.owned(resources).network());
         if (!FeatureLevel.isKnownToReach(resources.view(), 3)) {
-            fields.remove(NETWORK_NAMES);
+            fields.remove(List.of(NETWORK_NAMES, "extraHosts", "extraGroups"));
         }
         addVolumes(fields);
         addFiles(fields, before);

@@ -485,7 +485,7 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                     .addAllTmpfs(process.tmpfs())
                     .setHostname(process.hostname())
                     .setStopSignal(process.stopSignal())
-                    .setOpenStdin(process.openStdin()));
+                    .setOpenStdin(process.openStdin()).addAllExtraHosts(process.extraHosts()).addAllExtraGroups(process.extraGroups()));
         }
     }
 
