@@ -45,7 +45,8 @@ def paid(payment, name, plan, days):
         call("POST", "", {"name": name, "plan": plan, "expiresAt": end, "labels": {receipt: end}})
     else:
         if receipt not in user["labels"]:
-            end = after(days, user["expiresAt"])
+            held = user.get("holdSeconds", 0) if "expiresAt" not in user else 0
+            end = after(days + held / 86400, user.get("expiresAt"))
             old = sorted((at, key) for key, at in user["labels"].items() if key.startswith("paid-"))
             labels = {key: None for _, key in old[: 1 - KEPT_PAYMENTS]} | {receipt: end}
             call("PATCH", path, {"plan": plan, "expiresAt": end, "labels": labels}, etag)

@@ -11,6 +11,7 @@ import { BulkDialog } from "./BulkDialog";
 
 export const CHANGES = [
   { value: "extend", label: "Extend" },
+  { value: "shorten", label: "Take time off" },
   { value: "add-data", label: "Add data" },
   { value: "plan", label: "Change plan" },
   { value: "enable", label: "Enable" },
@@ -20,6 +21,10 @@ export const CHANGES = [
 ] as const;
 export type Change = (typeof CHANGES)[number]["value"];
 
+const LASTS = [
+  { value: "once", label: "Until the usage is next reset" },
+  { value: "always", label: "In every period" },
+];
 const NO_PLAN = "-";
 const STATES = ["Active", "Limited", "Expired", "Disabled"].map((label) => ({
   label,
@@ -34,6 +39,7 @@ export function ChangeUsers(props: { users?: readonly User[]; change: Change; on
     filter: "",
     days: "30",
     data: "50 GB",
+    lasts: "once",
     plan: "",
   });
   const { values } = form;
@@ -76,12 +82,14 @@ export function ChangeUsers(props: { users?: readonly User[]; change: Change; on
           inputMode="numeric"
         />
       ) : null}
+      {values.change === "shorten" ? (
+        <form.Text name="days" label="Days to take off" inputMode="numeric" />
+      ) : null}
       {values.change === "add-data" ? (
-        <form.Text
-          name="data"
-          label="Data to add"
-          hint="Raises the limit of those who have one, also for later periods."
-        />
+        <>
+          <form.Text name="data" label="Data to add" />
+          <form.Select name="lasts" label="It lasts" choices={LASTS} />
+        </>
       ) : null}
       {values.change === "plan" ? (
         <form.Select
@@ -99,12 +107,14 @@ function writeOf(values: {
   change: Change;
   days: string;
   data: string;
+  lasts: string;
   plan: string;
 }): BulkRequest & { missing?: string | undefined } {
   const { change, days, plan } = values;
   const bytes = parseBytes(values.data) ?? 0;
   switch (change) {
     case "extend":
+    case "shorten":
       return {
         action: change,
         body: { seconds: Number(days) * 86_400 },
@@ -113,7 +123,7 @@ function writeOf(values: {
     case "add-data":
       return {
         action: change,
-        body: { bytes },
+        body: { bytes, once: values.lasts === "once" },
         missing: bytes ? undefined : "Enter an amount like 50 GB.",
       };
     case "plan":

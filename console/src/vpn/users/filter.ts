@@ -60,7 +60,12 @@ export function countsOf(users: readonly User[]): Record<UserFilter, number> {
 
 /** Used share of the limit; null without a limit. */
 export function usedShare(user: User): number | null {
-  return user.dataLimitBytes === 0 ? null : user.usedBytes / user.dataLimitBytes;
+  return user.dataLimitBytes === 0 ? null : user.usedBytes / allowedBytes(user);
+}
+
+/** What a user with a limit may use in this period. */
+export function allowedBytes(user: User): number {
+  return user.dataLimitBytes + user.topUpBytes;
 }
 
 /** Parses a sort parameter such as "usedBytes.desc"; anything invalid sorts by name. */

@@ -1,4 +1,5 @@
 package dev.covey.master.vpn;
+import dev.covey.master.vpn.assignments.UsageBarrier;
 
 import dev.covey.master.cluster.ApiBuilder;
 import dev.covey.master.cluster.ApiDependencies;
@@ -89,8 +90,13 @@ import java.util.stream.Stream;
  *
  * @param probe checks the masquerade site of an inbound
  * @param importer takes the files of other panels that the console uploads
+ * @param usage connects the API with the counting of traffic
  */
-public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) implements Product {
+public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer, UsageBarrier usage) implements Product {
+
+/** Creates the product for one master. */
+public VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) { this(probe, importer, new UsageBarrier()); }
+
     @Override
     public Stream<HealthRule> healthRules() {
         return Stream.concat(
@@ -111,7 +117,7 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) impl
         api.add(new RouteFallbacks(InboundKind.withoutProbe(seals), probe).addTo(RouteKind.declare()));
         api.add(new ExitKind(seals).declare());
         api.add(PlanKind.declare());
-        api.add(ImportedUserWrites.addTo(UserKind.declare(seals), seals));
+        api.add(ImportedUserWrites.addTo(UserKind.declare(seals).before("reset", usage::await), seals));
         api.add(new PanelKind(seals).declare());
         api.trash().add(new UserRestorer());
 
@@ -194,7 +200,7 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) impl
             addresses.add(new VpnPorts());
             addresses.addDependent(VpnKinds.INBOUND);
             return List.of(
-                    new UserAssigner(context, users),
+                    new UserAssigner(context, users, usage),
                     new InboundAssignments(dispatch.unsealer(), addresses::current),
                     new ChainRefresher(context),
                     new ExitAssignments(context),

@@ -1,4 +1,5 @@
 package dev.covey.model.vpn;
+import dev.covey.model.SinceLevel;
 
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param subscriptionHash hex SHA-256 of the token, used to look up the user
  * @param planTerms the user's plan as it was last copied into the settings
  * @param imported what the user keeps from another panel
+ * @param allowance what the user has apart from the plan. Without it, the overrides are the settings that differ from {@code planTerms}
  */
 @OmitsAbsentFields
 @Copyable
@@ -30,8 +32,7 @@ public record UserSpec(
         SealedSecret subscription,
         String subscriptionHash,
         Optional<PlanSpec> planTerms,
-        Optional<ImportedAccount> imported)
-        implements ResourceSpec, ResellerVisible, UserSpecBuilder.With {
+        Optional<ImportedAccount> imported, @SinceLevel(3) Optional<UserAllowance> allowance) implements ResourceSpec, ResellerVisible, UserSpecBuilder.With {
 
     public UserSpec {
         FieldChecks.range("number", number, 1, Long.MAX_VALUE);
@@ -53,11 +54,23 @@ public record UserSpec(
                 credential,
                 subscription,
                 subscriptionHash,
-                Optional.empty(),
-                Optional.empty());
+                Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    /** Returns a copy with the given usage offset. */
+    /** Returns the data that the user has on top of the limit in this period. */
+public long topUpBytes() { return allowance.map(UserAllowance::topUpBytes).orElse(0L); }
+
+/** Returns the settings with the data limit of this period. */
+public UserSettings inThisPeriod() {
+return topUpBytes() == 0 ? settings : settings.withDataLimit(UserAllowance.raised(settings.dataLimitBytes(), topUpBytes()));
+}
+
+/** Returns a copy whose next period begins at this count of weighted bytes. */
+public UserSpec inNextPeriod(long countedBytes) {
+return withUsedOffsetBytes(countedBytes).withAllowance(allowance.map(old -> old.withTopUpBytes(0)).filter(next -> !next.equals(UserAllowance.NONE)));
+}
+
+/** Returns a copy with the given usage offset. */
     public UserSpec withUsageOffset(long bytes) {
         return withUsedOffsetBytes(bytes);
     }
@@ -70,7 +83,7 @@ public record UserSpec(
         Optional<ImportedAccount> kept = imported.map(ImportedAccount::withoutSecrets)
                 .map(account -> newHash.equals(subscriptionHash) ? account : account.withoutLink());
         return new UserSpec(
-                number, settings, usedOffsetBytes, newCredential, newSubscription, newHash, planTerms, kept);
+                number, settings, usedOffsetBytes, newCredential, newSubscription, newHash, planTerms, kept, allowance);
     }
 
     @Override

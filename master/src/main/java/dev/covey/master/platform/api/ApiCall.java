@@ -1,4 +1,5 @@
 package dev.covey.master.platform.api;
+import dev.covey.pki.Sha256Digests;
 
 import dev.covey.master.platform.auth.ApiCaller;
 import dev.covey.master.platform.command.CommandActor;
@@ -63,16 +64,21 @@ public record ApiCall(
 
     /** The id that the caller chose, or a new one. */
     static String requestId(ApiRequest request, IdGenerator ids) {
-        String id = request.header(REQUEST_ID).orElseGet(ids::id);
+        String id = chosenId(request).orElseGet(ids::id);
         if (!ID.matcher(id).matches()) {
             throw HttpErrors.malformed("malformed_header", "Header Request-Id must be 1-128 letters, digits or ._:-.");
         }
         return id;
     }
 
-    /** Whether its id makes a repetition safe. The database does not record what instances run. */
+    /** The header Idempotency-Key, which payment libraries send, may be quoted and may have any text. */
+private static Optional<String> chosenId(ApiRequest request) {
+return request.header(REQUEST_ID).or(() -> request.header("Idempotency-Key").map(key -> key.strip().replaceAll("^\"|\"$", "")).filter(key -> !key.isEmpty()).map(key -> ID.matcher(key).matches() ? key : Sha256Digests.hex(key)));
+}
+
+/** Whether its id makes a repetition safe. The database does not record what instances run. */
     boolean isRepeatable() {
-        return request.header(REQUEST_ID).isPresent()
+        return chosenId(request).isPresent()
                 && !request.target().path().matches(".*/instances/[^/]+(:restart|/console|/commands.*)");
     }
 

@@ -122,7 +122,8 @@ final class BulkHandler {
                 throw HttpErrors.unknownName("action", request.action(), verbs(kind));
             }
             table = kind.table().filter(_ -> request.action().equals(BulkRequest.CSV));
-            fingerprint = Sha256Digests.sha256(call.idempotencyKey().body());
+            kind.prepare(request.action(), call);
+fingerprint = Sha256Digests.sha256(call.idempotencyKey().body());
             CommandContext confirmed = executor.dryRun(call, call.caller().actor(), same -> same);
             stored = confirmed.resources().view();
             dryRun = new PendingChanges(stored);

@@ -16,7 +16,6 @@ import dev.covey.model.Setting;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,8 +48,8 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
     /** A step before a specification is stored. */
     @FunctionalInterface
     public interface Completion<S> {
-        /** Returns the specification to store, given the names of the request's fields. */
-        S apply(S spec, Collection<String> given, ResourceChange change);
+        /** Returns the specification to store, given the request, which it must not change. */
+S apply(S spec, ObjectNode request, ResourceChange change);
     }
 
     /** The fields of a request that every kind has. */
@@ -130,10 +129,10 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         return completing((spec, _, change) -> step.apply(spec, change));
     }
 
-    /** Like {@link #completing(BiFunction)}, for a step that depends on which fields the request names. */
+    /** Like {@link #completing(BiFunction)}, for a step that depends on the request. */
     public ResourceSettings<S, V> completing(Completion<S> step) {
         Completion<S> earlier = complete;
-        complete = (spec, given, change) -> step.apply(earlier.apply(spec, given, change), given, change);
+        complete = (spec, request, change) -> step.apply(earlier.apply(spec, request, change), request, change);
         return this;
     }
 
@@ -166,7 +165,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         ResourceChange change = ResourceChange.of(new Key(kind, meta.id()), context);
         check.accept(settings, change);
         var write = new SettingsWrite(change, meta, body.propertyNames());
-        S spec = complete.apply(mapping.create(settings, write), write.given(), change);
+        S spec = complete.apply(mapping.create(settings, write), body, change);
         change.builder().create(meta, spec);
         JsonNode values = Json.tree(settings);
         expectTargets(body, values, change);
@@ -187,7 +186,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         List<SettingField> changed = patcher.changed(Json.tree(before), values).toList();
         changed.forEach(field -> requireChangeable(old.kind(), field));
         check.accept(after, write.change());
-        S next = complete.apply(mapping.update(old.spec(), before, after, write), write.given(), write.change());
+        S next = complete.apply(mapping.update(old.spec(), before, after, write), patch, write.change());
         if (write.changes(old, next)) {
             write.builder().update(old, write.meta().next(), next);
         }

@@ -19,9 +19,10 @@ import tools.jackson.databind.node.ObjectNode;
  * A kind's resources as a table: the name, a column for each setting, and the labels. Other resources appear by name,
  * and a list is one cell with commas. Thread-safe.
  *
+ * @param keptIfEmpty the settings that an empty cell does not change
  * @param shown paths of further fields of the view, which are written and ignored when read
  */
-record SettingsTable(List<SettingField> settings, List<String> shown) {
+record SettingsTable(List<SettingField> settings, List<String> keptIfEmpty, List<String> shown) {
 
     static final String NAME = "name";
     private static final String LABELS = "labels";
@@ -101,7 +102,7 @@ record SettingsTable(List<SettingField> settings, List<String> shown) {
     }
 
     /**
-     * Returns the request for the cells that differ from a resource. An emptied cell restores the default.
+     * Returns the request for the cells that differ from a resource. An emptied cell usually restores the default.
      *
      * @param view empty for a new resource
      */
@@ -109,7 +110,7 @@ record SettingsTable(List<SettingField> settings, List<String> shown) {
         ObjectNode request = Json.object();
         cells.forEachEntry((column, cell) -> {
             String text = cell.asString();
-            if (!text.equals(cell(view, column, views))) {
+            if (!text.equals(cell(view, column, views)) && !(text.isEmpty() && keptIfEmpty.contains(column))) {
                 request.set(
                         column,
                         field(column)
@@ -137,7 +138,7 @@ record SettingsTable(List<SettingField> settings, List<String> shown) {
                 text.matches("(?i)true|false") ? nodes.booleanNode(Boolean.parseBoolean(text)) : nodes.stringNode(text);
             case "int", "Integer", "long", "Long" ->
                 text.matches("[0-9]{1,18}") ? nodes.numberNode(Long.parseLong(text)) : nodes.stringNode(text);
-            case "Instant" -> nodes.stringNode(text.contains("T") ? text : text + "T00:00:00Z");
+            case "Instant" -> text.equalsIgnoreCase("never") ? nodes.nullNode() : nodes.stringNode(text.contains("T") ? text : text + "T00:00:00Z");
             default -> nodes.stringNode(text);
         };
     }

@@ -1,4 +1,6 @@
 package dev.covey.master.vpn.assignments;
+import java.util.Deque;
+import java.util.ArrayDeque;
 
 import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.master.platform.dispatch.DispatchMailbox;
@@ -46,7 +48,10 @@ final class UsageLedger {
     private static final Duration EVERY = Duration.ofSeconds(10);
     private static final ExponentialBackoff AGAIN =
             new ExponentialBackoff(Duration.ofMillis(200), Duration.ofSeconds(10));
-    private static final int MAX_NODES = 100;
+    /** A worker reads its core every second. */
+private static final Duration REPORTED_WITHIN = Duration.ofMillis(1300);
+
+private static final int MAX_NODES = 100;
     private static final int MAX_FORMER_OWNERS = 100_000;
 
     /**
@@ -73,7 +78,12 @@ final class UsageLedger {
     private final SequencedMap<Long, String> formerOwners = new LinkedHashMap<>();
 
     private final Set<RowMutation> deletions = new HashSet<>();
-    private @Nullable PendingUsageCommit commit;
+    private final Deque<Waiter> waiters = new ArrayDeque<>();
+
+/** Somebody who waits for the commit of all batches that arrive until a monotonic time. */
+private record Waiter(long until, Runnable done) {}
+
+private @Nullable PendingUsageCommit commit;
     private boolean asking;
     private boolean urgent;
 
@@ -224,8 +234,13 @@ final class UsageLedger {
         }
     }
 
-    /** Commits pending usage if it is due. */
-    void flush(long nanos) {
+    /** Commits without delay for a moment, and runs an action once the traffic until now is in the store. */
+void catchUp(long nanos, Runnable done) { waiters.add(new Waiter(nanos + REPORTED_WITHIN.toNanos(), done)); }
+
+/** Commits pending usage if it is due. */
+void flush(long nanos) {
+while (commit == null && !waiters.isEmpty() && waiters.element().until() <= Math.min(nanos, oldest)) { waiters.remove().done().run(); }
+urgent |= !waiters.isEmpty() && oldest != Long.MAX_VALUE;
         if (asking || nanos < notBefore) {
             return;
         }
@@ -249,8 +264,8 @@ final class UsageLedger {
         if (commit != null || urgent || !deletions.isEmpty()) {
             return Optional.of(Duration.ofNanos(Math.max(0, notBefore - nanos)));
         }
-        return oldest == Long.MAX_VALUE
-                ? Optional.empty()
+        if (!waiters.isEmpty()) { return Optional.of(Duration.ofNanos(Math.max(0, waiters.element().until() - nanos))); }
+return oldest == Long.MAX_VALUE ? Optional.empty()
                 : Optional.of(Duration.ofNanos(Math.max(0, oldest + EVERY.toNanos() - nanos)));
     }
 

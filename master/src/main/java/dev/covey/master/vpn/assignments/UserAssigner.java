@@ -27,14 +27,18 @@ public final class UserAssigner implements DispatchFeature {
     private final UsageLedger ledger;
     private IncrementalUserLoader loader;
 
-    public UserAssigner(DispatchContext context, UserCatalog users) {
+    public UserAssigner(DispatchContext context, UserCatalog users, UsageBarrier barrier) {
         this.context = context;
         this.users = users;
         this.check = new UsageCheck(context, users);
         this.usage = new UsageReportHandler(context, users, check);
         this.ledger = usage.ledger();
         this.loader = new IncrementalUserLoader(context, users, ledger);
-    }
+barrier.attach(done -> context.mailbox().post(() -> catchUp(done))); }
+
+private void catchUp(Runnable done) {
+if (context.resources().view().ids(VpnKinds.INBOUND).isEmpty()) { done.run(); } else { ledger.catchUp(context.now().getAsLong(), done); }
+}
 
     @Override
     public List<String> watched() {

@@ -247,6 +247,6 @@ public final class UserCatalog implements SharedAssignments {
         long room = Long.MAX_VALUE - Math.max(0, spec.usedOffsetBytes());
         return spec.settings().dataLimitBytes() == 0
                 ? 0
-                : spec.usedOffsetBytes() + Math.min(room, spec.settings().dataLimitBytes());
+                : spec.usedOffsetBytes() + Math.min(room, spec.inThisPeriod().dataLimitBytes());
     }
 }

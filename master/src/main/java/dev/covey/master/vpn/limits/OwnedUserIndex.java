@@ -10,7 +10,7 @@ import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
 
 /** Writes the rows from which {@link OwnedUsers} counts the users of a reseller. */
-final class OwnedUserIndex {
+public final class OwnedUserIndex {
     private OwnedUserIndex() {}
 
     /** Adds to a transaction what the creation, change or deletion of a user does to the index. */
@@ -26,7 +26,7 @@ final class OwnedUserIndex {
     }
 
     static long limit(Optional<UserSpec> user) {
-        return user.map(spec -> spec.settings().dataLimitBytes()).orElse(0L);
+        return user.map(spec -> spec.inThisPeriod().dataLimitBytes()).orElse(0L);
     }
 
     private static Optional<String> row(UserSpec user) {
@@ -34,7 +34,7 @@ final class OwnedUserIndex {
     }
 
     /** Returns whether a user's owner has used up their data quota. */
-    static boolean isOwnerOverQuota(StoreView view, UserSettings user) {
+    public static boolean isOwnerOverQuota(StoreView view, UserSettings user) {
         return user.owner()
                 .flatMap(admin -> QuotaPeriod.of(view, admin))
                 .filter(period -> period.level() == QuotaPeriod.Level.EXHAUSTED)

@@ -1,4 +1,5 @@
 package dev.covey.master.vpn.limits;
+import dev.covey.model.vpn.UserAllowance;
 
 import dev.covey.master.cluster.administrators.OwnedUsers;
 import dev.covey.master.platform.command.Command;
@@ -100,7 +101,10 @@ public final class UserOwnership {
         if (!plans.isEmpty() && resetsUsage(before, after)) {
             throw exceeded("You cannot reset usage, because you may only sell plans.");
         }
-        if (plans.isEmpty() || changed.isEmpty()) {
+        if (!plans.isEmpty() && after.topUpBytes() > before.map(UserSpec::topUpBytes).orElse(0L)) {
+throw exceeded("You cannot add data, because you may only sell plans.");
+}
+if (plans.isEmpty() || changed.isEmpty()) {
             return;
         }
         String names = plans.stream()
@@ -115,7 +119,8 @@ public final class UserOwnership {
                 .require(VpnKinds.PLAN, after.settings().plan().orElseThrow())
                 .spec();
         boolean isNewPlan = changed.contains("plan");
-        for (String field : PlanTerms.exceededTerms(plan, after.settings(), context.now())) {
+        long added = before.map(PlanTerms::allowanceOf).map(UserAllowance::addedBytes).orElse(0L);
+for (String field : PlanTerms.exceededTerms(plan, added, after.settings(), context.now())) {
             FieldChecks.require(
                     !isNewPlan && !changed.contains(field),
                     field,
@@ -128,7 +133,7 @@ public final class UserOwnership {
             Optional<UserSpec> before, UserSpec after, TransactionBuilder builder, CommandContext context) {
         var account = account(context);
         ResellerQuota quota = account.spec().quota().orElse(ResellerQuota.NONE);
-        long moreBytes = after.settings().dataLimitBytes() - OwnedUserIndex.limit(before);
+        long moreBytes = after.inThisPeriod().dataLimitBytes() - OwnedUserIndex.limit(before);
         if (quota.maxDataBytes() > 0) {
             checkLimitHolds(before, after);
         }

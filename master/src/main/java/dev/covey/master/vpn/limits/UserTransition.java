@@ -54,16 +54,15 @@ record UserTransition(UserSpec spec, UserStatus status, List<UserEvent> events, 
         Optional<Instant> due = was.nextResetAt()
                 .filter(at -> !time.isBefore(at) && settings.reset().isPresent());
         boolean resets = due.isPresent() && State.of(settings, 0, time).allowsAccess();
-        long offset = resets ? counter.weighted() : spec.usedOffsetBytes();
+        UserSpec next = (resets ? spec.inNextPeriod(counter.weighted()) : spec).withSettings(settings);
         Instant anchor = settings.resetAnchor().orElse(user.meta().createdAt());
-        long used = counter.used(offset);
-
-        State own = State.of(settings, used, time);
+        long used = counter.used(next.usedOffsetBytes());
+State own = State.of(next.inThisPeriod(), used, time);
         boolean limitedByOwner = quotaExhausted && own.allowsAccess();
         State state = limitedByOwner ? State.LIMITED : own;
         boolean awaitsUse = settings.startsOnFirstUse()
                 || (announces && traffic == 0 && spec.imported().isEmpty());
-        long limit = settings.dataLimitBytes();
+        long limit = next.inThisPeriod().dataLimitBytes();
         UserStatus status = new UserStatus(
                 state,
                 state == was.state() ? was.since() : time,
@@ -78,7 +77,7 @@ record UserTransition(UserSpec spec, UserStatus status, List<UserEvent> events, 
                                 && !time.isBefore(at.minus(UserEvent.EXPIRY_NOTICE))),
                 Optional.of(limit).filter(_ -> announces && limit > 0 && used >= limit - limit / 5));
         return new UserTransition(
-                spec.withSettings(settings).withUsageOffset(offset),
+                next,
                 status,
                 announces && !limitedByOwner ? events(user, status, firstUse, traffic) : List.of(),
                 limitedByOwner);

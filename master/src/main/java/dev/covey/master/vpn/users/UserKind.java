@@ -1,4 +1,6 @@
 package dev.covey.master.vpn.users;
+import dev.covey.master.vpn.limits.OwnedUserIndex;
+import dev.covey.model.vpn.UserAllowance;
 
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ResourceHeader;
@@ -83,8 +85,9 @@ public final class UserKind {
                                 false),
                         UserKind::reset)
                 .action(UserTopUps.EXTEND, UserTopUps.ExtendRequest.class, UserTopUps.ExtendRequest::edit)
-                .action(UserTopUps.ADD_DATA, UserTopUps.AddDataRequest.class, UserTopUps.AddDataRequest::edit)
-                .csv("usedBytes", "status.state")
+                .action(UserTopUps.SHORTEN, UserTopUps.ShortenRequest.class, UserTopUps.ShortenRequest::edit)
+.action(UserTopUps.ADD_DATA, UserTopUps.AddDataRequest.class, UserTopUps.AddDataRequest::edit)
+                .csv(List.of("dataLimitBytes", "expiresAt", "holdSeconds"), "usedBytes", "status.state")
                 .action(
                         new Verb("forget-devices", "Forgets all devices of a user.", "has no devices now", "", false),
                         UserKind::forgetDevices)
@@ -113,7 +116,8 @@ public final class UserKind {
                         Column.of("Expires", "expiresAt", ValueFormat.DATE)
                                 .orElse("{holdSeconds:seconds} after first use|never"),
                         Column.of("Online", "online"),
-                        Column.of("Fetched from", "fetchedFrom").detail(),
+                        Column.of("Top-up", "topUpBytes", ValueFormat.TRAFFIC).detail(),
+Column.of("Fetched from", "fetchedFrom").detail(),
                         Column.of("Routes", "routeNames").orElse("all").detail(),
                         Column.of("Plan", "planName").detail(),
                         Column.of("Owner", "ownerName").detail(),
@@ -141,14 +145,15 @@ public final class UserKind {
     /**
      * A VPN user as the API returns it.
      *
-     * @param fetchedFrom The address at which the user last fetched the subscription, without the token.
+     * @param addedBytes The part of the data limit that was bought for every period, and stays with another plan.
+ * @param topUpBytes What the user may use on top of the data limit, until the usage is next reset.
+ * @param fetchedFrom The address at which the user last fetched the subscription, without the token.
      */
     public record UserView(
             @FlattenedFields ResourceHeader header,
             long number,
             @FlattenedFields UserSettings settings,
-            long usedBytes,
-            long upBytes,
+            long addedBytes, long topUpBytes, long usedBytes, long upBytes,
             long downBytes,
             List<String> routeNames,
             @OmittedIfEmpty Optional<String> planName,
@@ -161,15 +166,10 @@ public final class UserKind {
         /** Builds the view of a stored resource. */
         public static UserView of(Resource<?, ?> resource, UserSpec spec, ViewContext context) {
             UsageCounter counter = UsageCounter.of(context.resources().view(), spec.number());
-            var initial = UserStatus.State.of(spec.settings(), 0, Instant.MIN);
-            UserStatus status = resource.status()
-                    .map(UserStatus.class::cast)
-                    .orElse(new UserStatus(initial, resource.meta().createdAt()));
             return new UserView(
                     ResourceHeader.of(resource),
                     spec.number(),
-                    spec.settings(),
-                    counter.used(spec.usedOffsetBytes()),
+                    spec.settings(), spec.allowance().map(UserAllowance::addedBytes).orElse(0L), spec.topUpBytes(), counter.used(spec.usedOffsetBytes()),
                     counter.up(),
                     counter.down(),
                     RouteKind.names(spec.settings().routes(), context),
@@ -179,8 +179,17 @@ public final class UserKind {
                     LastFetch.of(context.resources().view(), resource.id())
                             .map(last -> last.address().url()),
                     ImportedView.of(spec, context),
-                    new UserStatusView(status.state(), status.since(), status.nextResetAt()));
-        }
+                    status(resource, spec, counter, context)); }
+
+/** The stored state follows a payment only after its answer, so this derives it. */
+private static UserStatusView status(Resource<?, ?> resource, UserSpec spec, UsageCounter counter, ViewContext context) {
+Instant now = context.live().time().instant();
+UserStatus.State own = UserStatus.State.of(spec.inThisPeriod(), counter.used(spec.usedOffsetBytes()), now);
+UserStatus.State state = own.allowsAccess() && OwnedUserIndex.isOwnerOverQuota(context.resources().view(), spec.settings()) ? UserStatus.State.LIMITED : own;
+Optional<UserStatus> stored = resource.status().map(UserStatus.class::cast);
+Instant since = stored.map(old -> old.state() == state ? old.since() : now).orElse(resource.meta().createdAt());
+return new UserStatusView(state, since, stored.flatMap(UserStatus::nextResetAt));
+}
     }
 
     /**
@@ -217,9 +226,8 @@ public final class UserKind {
     private static CommandPlan reset(Resource<UserSpec, UserStatus> user, ResourceChange change) {
         long counted =
                 UsageCounter.of(change.resources().view(), user.spec().number()).weighted();
-        if (counted != user.spec().usedOffsetBytes()) {
-            change.builder().update(user, user.spec().withUsageOffset(counted));
-        }
+        UserSpec next = user.spec().inNextPeriod(counted);
+if (!next.equals(user.spec())) { change.builder().update(user, next); }
         return change.plan("usage at " + counted + " bytes");
     }
 

@@ -1,4 +1,5 @@
 package dev.covey.master.vpn.limits;
+import dev.covey.model.vpn.UserAllowance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -85,7 +86,22 @@ class UserLimitControllerTest {
     }
 
     @Test
-    void aUserExpiresOnTimeByClusterTime() {
+void aTopUpLastsUntilTheScheduledReset() {
+user(1000, Optional.empty());
+bench.seed.change(VpnKinds.USER, "u", user -> user.withSettings(user.settings().withReset(Optional.of("daily"))).withAllowance(Optional.of(UserAllowance.NONE.withTopUpBytes(500))));
+counted(1499);
+assertThat(state()).isEqualTo(State.ACTIVE);
+counted(1500);
+assertThat(state()).isEqualTo(State.LIMITED);
+
+bench.clock.advance(Duration.ofDays(1));
+bench.settle();
+assertThat(state()).isEqualTo(State.ACTIVE);
+counted(2500);
+assertThat(state()).isEqualTo(State.LIMITED);
+}
+
+@Test void aUserExpiresOnTimeByClusterTime() {
         Instant at = bench.clock.instant().plusSeconds(3600);
         user(0, Optional.of(at));
         bench.pass(Duration.ofSeconds(3598));

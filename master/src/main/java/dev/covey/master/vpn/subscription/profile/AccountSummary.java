@@ -29,10 +29,10 @@ public record AccountSummary(
                         .map(from -> counter.plus(from.upBytes(), from.downBytes(), 0))
                         .orElse(counter));
         return new AccountSummary(
-                State.of(spec.settings(), used, now),
+                State.of(spec.inThisPeriod(), used, now),
                 upload,
                 used - upload,
-                spec.settings().dataLimitBytes(),
+                spec.inThisPeriod().dataLimitBytes(),
                 spec.settings().expiresAt(),
                 Optional.of(zone));
     }
