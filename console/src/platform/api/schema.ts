@@ -10,6 +10,7 @@ export interface Acme {
 
 export interface AddDataRequest {
   bytes: number;
+  once?: boolean | null;
 }
 
 export interface AddDomainRequest {
@@ -604,6 +605,8 @@ export interface CreateClusterRequest {
   hostname?: string;
   stopSignal?: string;
   openStdin?: boolean;
+  extraHosts?: string[];
+  extraGroups?: string[];
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
@@ -820,6 +823,8 @@ export interface CreateInstanceRequest {
   hostname?: string;
   stopSignal?: string;
   openStdin?: boolean;
+  extraHosts?: string[];
+  extraGroups?: string[];
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
@@ -894,6 +899,8 @@ export interface CreateJobRequest {
   hostname?: string;
   stopSignal?: string;
   openStdin?: boolean;
+  extraHosts?: string[];
+  extraGroups?: string[];
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
@@ -1006,6 +1013,8 @@ export interface CreateServiceRequest {
   hostname?: string;
   stopSignal?: string;
   openStdin?: boolean;
+  extraHosts?: string[];
+  extraGroups?: string[];
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
@@ -1329,6 +1338,8 @@ export interface Elastic {
   hostname: string;
   stopSignal: string;
   openStdin: boolean;
+  extraHosts: string[];
+  extraGroups: string[];
   command: string[];
   environment: string[];
   secrets: Record<string, string>;
@@ -2025,6 +2036,8 @@ export interface Instance {
   hostname: string;
   stopSignal: string;
   openStdin: boolean;
+  extraHosts: string[];
+  extraGroups: string[];
   command: string[];
   environment: string[];
   secrets: Record<string, string>;
@@ -2199,6 +2212,16 @@ export interface KeypairList {
   continue?: string;
   revision: number;
   incomplete?: boolean;
+}
+
+export interface LastConnection {
+  at: string;
+  nodeName: string;
+}
+
+export interface LastFetch {
+  at: string;
+  app: string;
 }
 
 export interface LinkOfCluster {
@@ -3176,6 +3199,10 @@ export interface SetVirtualIpRequest {
   interface?: string | null;
 }
 
+export interface ShortenRequest {
+  seconds: number;
+}
+
 export interface ShutdownRequest {
   force?: boolean | null;
 }
@@ -3209,6 +3236,8 @@ export interface SimulateScalingRequest {
   hostname?: string;
   stopSignal?: string;
   openStdin?: boolean;
+  extraHosts?: string[];
+  extraGroups?: string[];
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
@@ -3392,6 +3421,7 @@ export interface SubscriptionAddress {
   nodeNames: string[];
   users: number;
   recentUsers: number;
+  waitingUsers: number;
 }
 
 export interface SubscriptionAddresses {
@@ -3616,6 +3646,8 @@ export interface UpdateClusterRequest {
   hostname?: string;
   stopSignal?: string;
   openStdin?: boolean;
+  extraHosts?: string[];
+  extraGroups?: string[];
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
@@ -3832,6 +3864,8 @@ export interface UpdateInstanceRequest {
   hostname?: string;
   stopSignal?: string;
   openStdin?: boolean;
+  extraHosts?: string[];
+  extraGroups?: string[];
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
@@ -3893,6 +3927,8 @@ export interface UpdateJobRequest {
   hostname?: string;
   stopSignal?: string;
   openStdin?: boolean;
+  extraHosts?: string[];
+  extraGroups?: string[];
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
@@ -4032,6 +4068,8 @@ export interface UpdateServiceRequest {
   hostname?: string;
   stopSignal?: string;
   openStdin?: boolean;
+  extraHosts?: string[];
+  extraGroups?: string[];
   command?: string[];
   environment?: Record<string, string | null>;
   secrets?: Record<string, string | null>;
@@ -4247,6 +4285,8 @@ export interface User {
   deviceLimit?: number;
   addressLimit?: number;
   speedLimitMbps?: number;
+  addedBytes: number;
+  topUpBytes: number;
   usedBytes: number;
   upBytes: number;
   downBytes: number;
@@ -4255,6 +4295,12 @@ export interface User {
   ownerName?: string;
   online: number;
   fetchedFrom?: string;
+  lastFetch?: LastFetch;
+  lastConnection?: LastConnection;
+  refusals: {
+    reason: "disabled" | "expired" | "dataLimit" | "deviceLimit" | "noDeviceId" | "addressLimit";
+    at: string;
+  }[];
   imported?: Imported;
   status: UserStatus;
 }
@@ -5290,6 +5336,13 @@ export interface Paths {
     POST: {
       query: { plan?: boolean; destroyData?: boolean };
       body: ExtendRequest;
+      answer: User;
+    };
+  };
+  "users/{user}:shorten": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: ShortenRequest;
       answer: User;
     };
   };
@@ -6370,6 +6423,7 @@ export interface Requests {
   CreateUserRequest: CreateUserRequest;
   UpdateUserRequest: UpdateUserRequest;
   ExtendRequest: ExtendRequest;
+  ShortenRequest: ShortenRequest;
   AddDataRequest: AddDataRequest;
   ImportUserRequest: ImportUserRequest;
   PanelRequest: PanelRequest;
@@ -6562,6 +6616,16 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "boolean",
       default: false,
       description: "Whether a container's standard input stays open, which keeps a shell from exiting.",
+    },
+    "extraHosts": {
+      type: "array",
+      default: [],
+      description: "Further lines for a container's /etc/hosts, such as printer=192.0.2.7. The address host-gateway stands for its worker.",
+    },
+    "extraGroups": {
+      type: "array",
+      default: [],
+      description: "Further groups of a container's process, by name or number.",
     },
     "command": {
       type: "array",
@@ -7105,6 +7169,14 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "openStdin": {
       type: "boolean",
       description: "Whether a container's standard input stays open, which keeps a shell from exiting.",
+    },
+    "extraHosts": {
+      type: "array",
+      description: "Further lines for a container's /etc/hosts, such as printer=192.0.2.7. The address host-gateway stands for its worker.",
+    },
+    "extraGroups": {
+      type: "array",
+      description: "Further groups of a container's process, by name or number.",
     },
     "command": {
       type: "array",
@@ -9190,8 +9262,15 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
   ExtendRequest: {
     "seconds": {"type":"integer","required":true,"description":"From one second to ten years."},
   },
+  ShortenRequest: {
+    "seconds": {"type":"integer","required":true,"description":"From one second to ten years."},
+  },
   AddDataRequest: {
     "bytes": {"type":"integer","required":true,"description":"From one byte to 1 PB."},
+    "once": {
+      type: "boolean",
+      description: "Whether it lasts only until the usage is next reset. Otherwise it raises the limit of every period.",
+    },
   },
   ImportUserRequest: {
     "panel": {"type":"string","required":true,"description":"The panel's name or id."},
@@ -9551,6 +9630,16 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: false,
       description: "Whether a container's standard input stays open, which keeps a shell from exiting.",
     },
+    "extraHosts": {
+      type: "array",
+      default: [],
+      description: "Further lines for a container's /etc/hosts, such as printer=192.0.2.7. The address host-gateway stands for its worker.",
+    },
+    "extraGroups": {
+      type: "array",
+      default: [],
+      description: "Further groups of a container's process, by name or number.",
+    },
     "command": {
       type: "array",
       default: [],
@@ -9761,6 +9850,14 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "openStdin": {
       type: "boolean",
       description: "Whether a container's standard input stays open, which keeps a shell from exiting.",
+    },
+    "extraHosts": {
+      type: "array",
+      description: "Further lines for a container's /etc/hosts, such as printer=192.0.2.7. The address host-gateway stands for its worker.",
+    },
+    "extraGroups": {
+      type: "array",
+      description: "Further groups of a container's process, by name or number.",
     },
     "command": {
       type: "array",
@@ -10293,6 +10390,14 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "boolean",
       description: "Whether a container's standard input stays open, which keeps a shell from exiting.",
     },
+    "extraHosts": {
+      type: "array",
+      description: "Further lines for a container's /etc/hosts, such as printer=192.0.2.7. The address host-gateway stands for its worker.",
+    },
+    "extraGroups": {
+      type: "array",
+      description: "Further groups of a container's process, by name or number.",
+    },
     "command": {
       type: "array",
       description: "What a container runs; empty for its image's command.",
@@ -10744,6 +10849,16 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "boolean",
       default: false,
       description: "Whether a container's standard input stays open, which keeps a shell from exiting.",
+    },
+    "extraHosts": {
+      type: "array",
+      default: [],
+      description: "Further lines for a container's /etc/hosts, such as printer=192.0.2.7. The address host-gateway stands for its worker.",
+    },
+    "extraGroups": {
+      type: "array",
+      default: [],
+      description: "Further groups of a container's process, by name or number.",
     },
     "command": {
       type: "array",
@@ -11221,6 +11336,14 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "boolean",
       description: "Whether a container's standard input stays open, which keeps a shell from exiting.",
     },
+    "extraHosts": {
+      type: "array",
+      description: "Further lines for a container's /etc/hosts, such as printer=192.0.2.7. The address host-gateway stands for its worker.",
+    },
+    "extraGroups": {
+      type: "array",
+      description: "Further groups of a container's process, by name or number.",
+    },
     "command": {
       type: "array",
       description: "What a container runs; empty for its image's command.",
@@ -11672,6 +11795,16 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       default: false,
       description: "Whether a container's standard input stays open, which keeps a shell from exiting.",
     },
+    "extraHosts": {
+      type: "array",
+      default: [],
+      description: "Further lines for a container's /etc/hosts, such as printer=192.0.2.7. The address host-gateway stands for its worker.",
+    },
+    "extraGroups": {
+      type: "array",
+      default: [],
+      description: "Further groups of a container's process, by name or number.",
+    },
     "command": {
       type: "array",
       default: [],
@@ -11850,6 +11983,14 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "openStdin": {
       type: "boolean",
       description: "Whether a container's standard input stays open, which keeps a shell from exiting.",
+    },
+    "extraHosts": {
+      type: "array",
+      description: "Further lines for a container's /etc/hosts, such as printer=192.0.2.7. The address host-gateway stands for its worker.",
+    },
+    "extraGroups": {
+      type: "array",
+      description: "Further groups of a container's process, by name or number.",
     },
     "command": {
       type: "array",

@@ -26,6 +26,15 @@ import { useUserVerbs } from "./useUserVerbs";
 
 type Props = { item: User };
 
+const REFUSALS: Record<User["refusals"][number]["reason"], string> = {
+  disabled: "The user was disabled.",
+  expired: "The account had expired.",
+  dataLimit: "The data was used up.",
+  deviceLimit: "One device too many asked for the subscription.",
+  noDeviceId: "The app sent no device id, which a device limit needs.",
+  addressLimit: "The user connected from one address too many.",
+};
+
 export default itemPage<User>({
   noun: "User",
   path: `${SELF}/users`,
@@ -36,6 +45,12 @@ export default itemPage<User>({
     { name: "Used", of: (user) => <Usage user={user} /> },
     { name: "Expires", of: (user) => <ExpiryNow item={user} /> },
     { name: "Online", of: (user) => user.online },
+    { name: "Last connected", of: lastConnection },
+    { name: "Last fetched", of: lastFetch },
+    {
+      name: "Refused",
+      of: ({ refusals }) => refusals.length > 0 && <Refusals refusals={refusals} />,
+    },
     { name: "Plan", of: (user) => user.planName },
     { name: "Routes", of: (user) => user.routeNames.join(", ") || "All" },
     { name: "Reset", of: (user) => resetLabel(user.reset) },
@@ -78,6 +93,24 @@ function useUser(id = ""): Listed<User> {
   const missing = error !== null && asProblem(error).status === 404;
   const known = isSuccess || missing || items.some((user) => user.id === id);
   return { items: known ? items : undefined, error: missing ? null : error, again: () => {} };
+}
+
+function lastConnection({ lastConnection: last }: User): string {
+  return last ? [exact(last.at), last.nodeName].filter(Boolean).join(", to ") : "Never";
+}
+
+function lastFetch({ lastFetch: last, fetchedFrom }: User): string {
+  return last
+    ? `${exact(last.at)}, from ${fetchedFrom}${last.app && `, with ${last.app}`}`
+    : "Never";
+}
+
+function Refusals({ refusals }: Pick<User, "refusals">) {
+  return refusals.map(({ reason, at }) => (
+    <div key={reason}>
+      {exact(at)}: {REFUSALS[reason]}
+    </div>
+  ));
 }
 
 function ExpiryNow({ item }: Props) {

@@ -1,5 +1,4 @@
 package dev.covey.compose;
-import java.util.stream.Stream;
 
 import dev.covey.model.ShellWords;
 import dev.covey.model.elastic.ProjectDefinition.DomainDefinition;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -66,7 +66,6 @@ final class ComposeService {
             "dns_search",
             "domainname",
             "external_links",
-            
             "isolation",
             "label_file",
             "labels",
@@ -178,8 +177,8 @@ final class ComposeService {
             case "hostname" -> settings.put("hostname", value.text());
             case "stop_signal" -> settings.put("stopSignal", value.text().toUpperCase(Locale.ROOT));
             case "extra_hosts" -> readExtraHosts(value);
-case "group_add" -> value.names().forEach(settings.putArray("extraGroups")::add);
-case "init" -> settings.put("init", value.isTrue());
+            case "group_add" -> value.names().forEach(settings.putArray("extraGroups")::add);
+            case "init" -> settings.put("init", value.isTrue());
             case "read_only" -> settings.put("readOnlyRoot", value.isTrue());
             case "stdin_open", "tty" -> readTerminal(key, value);
             case "shm_size" -> settings.put("sharedMemoryBytes", value.bytes());
@@ -256,14 +255,17 @@ case "init" -> settings.put("init", value.isTrue());
     }
 
     /** Reads a mapping, or a list of NAME=ADDRESS or NAME:ADDRESS. An IPv6 address may have brackets. */
-private void readExtraHosts(ComposeValue hosts) {
-Stream<String> entries = hosts.isMapping()
- ? hosts.entries().entrySet().stream().flatMap(host -> host.getValue().names().stream().map((host.getKey() + "=")::concat))
- : hosts.names().stream().map(entry -> entry.replaceFirst("\\s*[=:]\\s*", "="));
-entries.map(entry -> entry.replaceFirst("=\\[(.*)]$", "=$1")).distinct().forEach(settings.putArray("extraHosts")::add);
-}
+    private void readExtraHosts(ComposeValue hosts) {
+        Stream<String> entries = hosts.isMapping()
+                ? hosts.entries().entrySet().stream()
+                        .flatMap(host -> host.getValue().names().stream().map((host.getKey() + "=")::concat))
+                : hosts.names().stream().map(entry -> entry.replaceFirst("\\s*[=:]\\s*", "="));
+        entries.map(entry -> entry.replaceFirst("=\\[(.*)]$", "=$1"))
+                .distinct()
+                .forEach(settings.putArray("extraHosts")::add);
+    }
 
-private void readTerminal(String key, ComposeValue value) {
+    private void readTerminal(String key, ComposeValue value) {
         if (value.isTrue()) {
             settings.put("openStdin", true);
             if (key.equals("tty")) {

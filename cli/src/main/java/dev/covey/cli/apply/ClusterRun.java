@@ -1,5 +1,4 @@
 package dev.covey.cli.apply;
-import dev.covey.runtime.task.ShutdownHook;
 
 import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
@@ -8,6 +7,7 @@ import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.InstanceInput;
 import dev.covey.cli.client.InstanceOutputPrinter;
+import dev.covey.runtime.task.ShutdownHook;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -34,7 +34,7 @@ public final class ClusterRun {
     private final Api.Instance container;
     private final Optional<InputStream> input;
     private volatile boolean hasEnded;
-private volatile Optional<String> inputFailure = Optional.empty();
+    private volatile Optional<String> inputFailure = Optional.empty();
 
     /**
      * Starts the run.
@@ -69,7 +69,7 @@ private volatile Optional<String> inputFailure = Optional.empty();
                             .until(cluster, reply -> outcome(reply).isPresent(), late))
                     .orElseThrow();
             hasEnded = true;
-inputFailure.ifPresent(why -> {
+            inputFailure.ifPresent(why -> {
                 throw new CliException(ExitCode.FAILED, why);
             });
             if (ended.hasExitCode()) {
@@ -91,9 +91,11 @@ inputFailure.ifPresent(why -> {
                 .findFirst();
     }
 
-    private String containerPath() { return DeclaredKind.INSTANCE.path() + "/" + ApiClient.encodeSegment(container.id()); }
+    private String containerPath() {
+        return DeclaredKind.INSTANCE.path() + "/" + ApiClient.encodeSegment(container.id());
+    }
 
-/** Returns the API path of the container, once that has started. */
+    /** Returns the API path of the container, once that has started. */
     private String awaitStart(ApiClient own) {
         String path = containerPath();
         while (!Thread.currentThread().isInterrupted() && isUnstarted(own, path)) {
@@ -109,7 +111,11 @@ inputFailure.ifPresent(why -> {
     private void copyInput(ApiClient own, InputStream from) {
         var buffered = new PushbackInputStream(from);
         AtomicBoolean pending = new AtomicBoolean(hasData(buffered));
-ShutdownHook.onExit(() -> { if (pending.get() && !hasEnded) { cancel(client.copy(), containerPath()); } });
+        ShutdownHook.onExit(() -> {
+            if (pending.get() && !hasEnded) {
+                cancel(client.copy(), containerPath());
+            }
+        });
         String path = awaitStart(own);
         try {
             int _ = new InstanceOutputPrinter(OutputStream.nullOutputStream(), OutputStream.nullOutputStream())

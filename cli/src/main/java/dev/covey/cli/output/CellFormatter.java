@@ -47,7 +47,12 @@ public final class CellFormatter {
             case CORES -> cores(node.asLong(0));
             case DATE -> time(text(node));
             case SECONDS -> node.isNumber() ? duration(node.asLong()) : "";
-            case PLAIN, MINUTES, FILE -> node.isObject() ? pairs(node) : text(node);
+            case PLAIN, MINUTES, FILE ->
+                node.isObject()
+                        ? pairs(node)
+                        : node.path(0).isObject()
+                                ? node.valueStream().map(CellFormatter::pairs).collect(Collectors.joining("; "))
+                                : text(node);
         };
     }
 

@@ -99,8 +99,12 @@ public final class ProjectDeployer implements AutoCloseable {
                     .forEach(service -> warnings.add(
                             "The image of '%s' is built on this machine first. It is a change only if the result is new."
                                     .formatted(service)));
-            project.builds().keySet().stream().filter(service -> !builds.containsKey(service)).forEach(service -> warnings.add("The image of '%s' is pulled, and built only if that fails. To build it at once, add --build.".formatted(service)));
-this.plan = ProjectReport.completed(
+            project.builds().keySet().stream()
+                    .filter(service -> !builds.containsKey(service))
+                    .forEach(service -> warnings.add(
+                            "The image of '%s' is pulled, and built only if that fails. To build it at once, add --build."
+                                    .formatted(service)));
+            this.plan = ProjectReport.completed(
                     Api.ProjectPlan.of(client.post(path() + ":plan", body(false))), warnings, project::redacted);
         } catch (RuntimeException e) {
             local.close();

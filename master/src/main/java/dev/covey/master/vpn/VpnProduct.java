@@ -1,5 +1,4 @@
 package dev.covey.master.vpn;
-import dev.covey.master.vpn.assignments.UsageBarrier;
 
 import dev.covey.master.cluster.ApiBuilder;
 import dev.covey.master.cluster.ApiDependencies;
@@ -21,6 +20,8 @@ import dev.covey.master.platform.operations.OperationScheduler;
 import dev.covey.master.vpn.addresses.AddressUsers;
 import dev.covey.master.vpn.addresses.EndedAddresses;
 import dev.covey.master.vpn.addresses.FetchRecorder;
+import dev.covey.master.vpn.addresses.UserRefusals;
+import dev.covey.master.vpn.assignments.UsageBarrier;
 import dev.covey.master.vpn.assignments.UserAssigner;
 import dev.covey.master.vpn.assignments.UserCatalog;
 import dev.covey.master.vpn.connections.ConnectionLogEndpoints;
@@ -94,8 +95,10 @@ import java.util.stream.Stream;
  */
 public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer, UsageBarrier usage) implements Product {
 
-/** Creates the product for one master. */
-public VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) { this(probe, importer, new UsageBarrier()); }
+    /** Creates the product for one master. */
+    public VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) {
+        this(probe, importer, new UsageBarrier());
+    }
 
     @Override
     public Stream<HealthRule> healthRules() {
@@ -149,10 +152,11 @@ public VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) { this(prob
         var linkUses = new LinkUseRecorder(api.executor(), writer);
         var fetches =
                 new FetchRecorder(api.executor(), writer, api.dependencies().self());
-        subscriptions.onFetch(
-                (user, client) -> client.address().ifPresent(address -> fetches.fetched(user, address, client.page())));
+        subscriptions.onFetch((user, client, profile) -> client.address()
+                .ifPresent(address ->
+                        fetches.fetched(user, address, client.page(), client.app(), client.refusal(profile))));
         subscriptions.onImportedUrl(linkUses::used);
-        api.add(new UserLinkEndpoints(api.executor(), subscriptions, machine.time()).endpoints());
+        api.add(new UserLinkEndpoints(api.executor(), subscriptions, fetches, machine.time()).endpoints());
         api.add(List.of(
                 devices.endpoint(), linkUses.endpoint(), fetches.endpoint(), AddressUsers.endpoint(api.executor())));
         api.add(new SubscriptionEndpoint(subscriptions).endpoints());
@@ -208,7 +212,14 @@ public VpnProduct(SiteProbe probe, Optional<ImportUploads> importer) { this(prob
                     new AddressArbiter(
                             context.now(),
                             (user, node) ->
-                                    users.addressLimit(user, context.catalog().node(node))),
+                                    users.addressLimit(user, context.catalog().node(node)),
+                            user -> users.idOf(user)
+                                    .flatMap(id -> UserRefusals.record(
+                                            context.resources().view(),
+                                            id,
+                                            UserRefusals.RefusalReason.ADDRESS_LIMIT,
+                                            context.dependencies().time().now()))
+                                    .ifPresent(context.reports()::write)),
                     new SubscriptionAssigner(context));
         });
     }

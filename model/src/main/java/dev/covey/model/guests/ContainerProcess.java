@@ -1,12 +1,12 @@
 package dev.covey.model.guests;
-import dev.covey.model.SinceLevel;
-import dev.covey.model.net.HostLiterals;
 
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.ValueFormat;
 import dev.covey.model.guests.storage.VolumeMount;
+import dev.covey.model.net.HostLiterals;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  * @param hostname A container's own host name; empty for the instance's name.
  * @param stopSignal The signal that asks a container to stop, such as SIGINT; empty for the image's.
  * @param openStdin Whether a container's standard input stays open, which keeps a shell from exiting.
- * @param extraHosts Further lines for a container's /etc/hosts, such as printer=192.0.2.7. The address host-gateway stands for its worker.
+ * @param extraHosts Further lines for a container's /etc/hosts, such as printer=192.0.2.7. The address host-gateway
+ *     stands for its worker.
  * @param extraGroups Further groups of a container's process, by name or number.
  */
 @Copyable
@@ -54,15 +55,20 @@ public record ContainerProcess(
         @Setting(byDefault = "\"\"", label = "SIGNAL") String stopSignal,
 
         @Setting(byDefault = "false") boolean openStdin,
-@SinceLevel(3) @Setting(byDefault = "[]", option = "--add-host", label = "NAME=ADDRESS") List<String> extraHosts,
-@SinceLevel(3) @Setting(byDefault = "[]", option = "--group-add", label = "GROUP") List<String> extraGroups) implements ContainerProcessBuilder.With {
+
+        @SinceLevel(3) @Setting(byDefault = "[]", option = "--add-host", label = "NAME=ADDRESS")
+        List<String> extraHosts,
+
+        @SinceLevel(3) @Setting(byDefault = "[]", option = "--group-add", label = "GROUP")
+        List<String> extraGroups)
+        implements ContainerProcessBuilder.With {
 
     /** Everything as the image says. */
-    public static final ContainerProcess DEFAULT =
-            new ContainerProcess(List.of(), "", "", 0, List.of(), false, false, List.of(), "", "", false, List.of(), List.of());
+    public static final ContainerProcess DEFAULT = new ContainerProcess(
+            List.of(), "", "", 0, List.of(), false, false, List.of(), "", "", false, List.of(), List.of());
 
-/** The address in {@link #extraHosts} at which a container reaches its worker. */
-public static final String HOST_GATEWAY = "host-gateway";
+    /** The address in {@link #extraHosts} at which a container reaches its worker. */
+    public static final String HOST_GATEWAY = "host-gateway";
 
     private static final int MAX_WORDS = 64;
     private static final int MAX_TMPFS_MOUNTS = 32;
@@ -114,19 +120,24 @@ public static final String HOST_GATEWAY = "host-gateway";
         FieldChecks.that(
                 stopSignal.isEmpty() || stopSignal.matches(SIGNAL),
                 "stopSignal",
-                "a signal such as SIGINT", stopSignal);
-extraHosts = List.copyOf(extraHosts);
-FieldChecks.maxCount("extraHosts", extraHosts.size(), MAX_WORDS);
-extraHosts.forEach(entry -> FieldChecks.that(isHostEntry(entry), "extraHosts", "names with addresses, such as printer=192.0.2.7", entry));
-extraGroups = List.copyOf(extraGroups);
-FieldChecks.maxCount("extraGroups", extraGroups.size(), MAX_WORDS);
-extraGroups.forEach(group -> FieldChecks.that(group.matches("[\\w.-]{1,64}"), "extraGroups", "groups such as video or 44", group));
-}
+                "a signal such as SIGINT",
+                stopSignal);
+        extraHosts = List.copyOf(extraHosts);
+        FieldChecks.maxCount("extraHosts", extraHosts.size(), MAX_WORDS);
+        extraHosts.forEach(entry -> FieldChecks.that(
+                isHostEntry(entry), "extraHosts", "names with addresses, such as printer=192.0.2.7", entry));
+        extraGroups = List.copyOf(extraGroups);
+        FieldChecks.maxCount("extraGroups", extraGroups.size(), MAX_WORDS);
+        extraGroups.forEach(group ->
+                FieldChecks.that(group.matches("[\\w.-]{1,64}"), "extraGroups", "groups such as video or 44", group));
+    }
 
-private static boolean isHostEntry(String entry) {
-String[] parts = entry.split("=", 2);
-return parts.length == 2 && parts[0].matches("\\w[\\w.-]{0,252}") && (parts[1].equals(HOST_GATEWAY) || HostLiterals.isAddress(parts[1]));
-}
+    private static boolean isHostEntry(String entry) {
+        String[] parts = entry.split("=", 2);
+        return parts.length == 2
+                && parts[0].matches("\\w[\\w.-]{0,252}")
+                && (parts[1].equals(HOST_GATEWAY) || HostLiterals.isAddress(parts[1]));
+    }
 
     private static boolean isTmpfsMount(String mount) {
         String[] parts = mount.split(":", 2);
@@ -148,7 +159,7 @@ return parts.length == 2 && parts[0].matches("\\w[\\w.-]{0,252}") && (parts[1].e
         FieldChecks.require(hostname.isEmpty(), "hostname", reason);
         FieldChecks.require(stopSignal.isEmpty(), "stopSignal", reason);
         FieldChecks.require(!openStdin, "openStdin", reason);
-FieldChecks.require(extraHosts.isEmpty(), "extraHosts", reason);
-FieldChecks.require(extraGroups.isEmpty(), "extraGroups", reason);
+        FieldChecks.require(extraHosts.isEmpty(), "extraHosts", reason);
+        FieldChecks.require(extraGroups.isEmpty(), "extraGroups", reason);
     }
 }

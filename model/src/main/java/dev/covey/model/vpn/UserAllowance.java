@@ -1,7 +1,8 @@
 package dev.covey.model.vpn;
+
 import dev.covey.model.Copyable;
-import java.util.List;
 import dev.covey.model.FieldChecks;
+import java.util.List;
 
 /**
  * What a VPN user has apart from their plan.
@@ -11,7 +12,8 @@ import dev.covey.model.FieldChecks;
  * @param topUpBytes data on top of the limit, until the usage is next reset
  */
 @Copyable
-public record UserAllowance(List<String> overrides, long addedBytes, long topUpBytes) implements UserAllowanceBuilder.With {
+public record UserAllowance(List<String> overrides, long addedBytes, long topUpBytes)
+        implements UserAllowanceBuilder.With {
 
     /** Only what the plan gives. */
     public static final UserAllowance NONE = new UserAllowance(List.of(), 0, 0);

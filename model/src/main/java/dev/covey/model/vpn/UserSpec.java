@@ -1,11 +1,11 @@
 package dev.covey.model.vpn;
-import dev.covey.model.SinceLevel;
 
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.SealedSecret;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.cluster.access.ResellerVisible;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +20,8 @@ import java.util.Optional;
  * @param subscriptionHash hex SHA-256 of the token, used to look up the user
  * @param planTerms the user's plan as it was last copied into the settings
  * @param imported what the user keeps from another panel
- * @param allowance what the user has apart from the plan. Without it, the overrides are the settings that differ from {@code planTerms}
+ * @param allowance what the user has apart from the plan. Without it, the overrides are the settings that differ from
+ *     {@code planTerms}
  */
 @OmitsAbsentFields
 @Copyable
@@ -32,7 +33,9 @@ public record UserSpec(
         SealedSecret subscription,
         String subscriptionHash,
         Optional<PlanSpec> planTerms,
-        Optional<ImportedAccount> imported, @SinceLevel(3) Optional<UserAllowance> allowance) implements ResourceSpec, ResellerVisible, UserSpecBuilder.With {
+        Optional<ImportedAccount> imported,
+        @SinceLevel(3) Optional<UserAllowance> allowance)
+        implements ResourceSpec, ResellerVisible, UserSpecBuilder.With {
 
     public UserSpec {
         FieldChecks.range("number", number, 1, Long.MAX_VALUE);
@@ -54,23 +57,31 @@ public record UserSpec(
                 credential,
                 subscription,
                 subscriptionHash,
-                Optional.empty(), Optional.empty(), Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Returns the data that the user has on top of the limit in this period. */
-public long topUpBytes() { return allowance.map(UserAllowance::topUpBytes).orElse(0L); }
+    public long topUpBytes() {
+        return allowance.map(UserAllowance::topUpBytes).orElse(0L);
+    }
 
-/** Returns the settings with the data limit of this period. */
-public UserSettings inThisPeriod() {
-return topUpBytes() == 0 ? settings : settings.withDataLimit(UserAllowance.raised(settings.dataLimitBytes(), topUpBytes()));
-}
+    /** Returns the settings with the data limit of this period. */
+    public UserSettings inThisPeriod() {
+        return topUpBytes() == 0
+                ? settings
+                : settings.withDataLimit(UserAllowance.raised(settings.dataLimitBytes(), topUpBytes()));
+    }
 
-/** Returns a copy whose next period begins at this count of weighted bytes. */
-public UserSpec inNextPeriod(long countedBytes) {
-return withUsedOffsetBytes(countedBytes).withAllowance(allowance.map(old -> old.withTopUpBytes(0)).filter(next -> !next.equals(UserAllowance.NONE)));
-}
+    /** Returns a copy whose next period begins at this count of weighted bytes. */
+    public UserSpec inNextPeriod(long countedBytes) {
+        return withUsedOffsetBytes(countedBytes)
+                .withAllowance(
+                        allowance.map(old -> old.withTopUpBytes(0)).filter(next -> !next.equals(UserAllowance.NONE)));
+    }
 
-/** Returns a copy with the given usage offset. */
+    /** Returns a copy with the given usage offset. */
     public UserSpec withUsageOffset(long bytes) {
         return withUsedOffsetBytes(bytes);
     }

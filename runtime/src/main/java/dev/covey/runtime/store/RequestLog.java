@@ -51,9 +51,11 @@ public final class RequestLog {
     }
 
     /** Returns whether a request with this id was applied, and only that much is still known of it. */
-public static boolean hasOnlyDigest(KeySpace keys, RequestId id) { return RequestDigests.contains(keys, key(id)); }
+    public static boolean hasOnlyDigest(KeySpace keys, RequestId id) {
+        return RequestDigests.contains(keys, key(id));
+    }
 
-private static long floor(KeySpace keys) {
+    private static long floor(KeySpace keys) {
         KeyValue row = keys.get(FLOOR);
         return row == null ? 0 : Long.parseLong(row.value().utf8());
     }

@@ -49,8 +49,10 @@ final class ContainerLimits {
             String[] parts = mount.split(":", 2);
             host.withObjectProperty("Tmpfs").put(parts[0], parts.length > 1 ? parts[1] : "");
         }
-        instance.getProcess().getExtraGroupsList().forEach(group -> host.withArrayProperty("GroupAdd").add(group));
-if (instance.getProcess().getInit()) {
+        instance.getProcess()
+                .getExtraGroupsList()
+                .forEach(group -> host.withArrayProperty("GroupAdd").add(group));
+        if (instance.getProcess().getInit()) {
             host.put("Init", true);
         }
         return host.put("ReadonlyRootfs", instance.getProcess().getReadOnlyRoot());

@@ -1,7 +1,4 @@
 package dev.covey.agent.guests.docker;
-import dev.covey.model.guests.ContainerProcess;
-import java.nio.file.Path;
-import java.util.stream.Stream;
 
 import dev.covey.agent.guests.docker.DockerConnection.Listed;
 import dev.covey.agent.guests.network.BridgeGateway;
@@ -10,6 +7,7 @@ import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.network.PublishedPorts;
 import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.model.guests.ContainerProcess;
 import dev.covey.model.guests.PrivateSubnet;
 import dev.covey.model.json.Json;
 import dev.covey.wire.v1.InstanceItem;
@@ -17,12 +15,14 @@ import dev.covey.wire.v1.NetworkAttachmentItem;
 import dev.covey.wire.v1.PortItem;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -81,7 +81,7 @@ final class DockerNetworks {
 
     /** Configures a new container to join a network, creating the network if necessary. */
     void attach(DockerConnection docker, InstanceItem instance, ObjectNode container) throws IOException {
-NetworkAttachmentItem attachment = instance.getNetwork();
+        NetworkAttachmentItem attachment = instance.getNetwork();
         String bridge = ensureNetwork(docker, attachment);
         container
                 .withObjectProperty("HostConfig")
@@ -103,17 +103,25 @@ NetworkAttachmentItem attachment = instance.getNetwork();
     /** Writes the hosts file of a container's network again if it is missing. */
     void restoreHostsFile(InstanceItem instance) throws IOException {
         if (instance.hasNetwork()) {
-            var _ = hostsFile(instance); } }
+            var _ = hostsFile(instance);
+        }
+    }
 
-private Path hostsFile(InstanceItem instance) throws IOException {
-String gateway = PrivateSubnet.parse(instance.getNetwork().getRange()).gateway();
-return files.file(BridgeNames.name(node, instance.getNetwork().getNetwork()), extraHosts(instance, gateway).map(host -> host.getValue() + " " + host.getKey() + "\n").collect(Collectors.joining()));
-}
+    private Path hostsFile(InstanceItem instance) throws IOException {
+        String gateway = PrivateSubnet.parse(instance.getNetwork().getRange()).gateway();
+        return files.file(
+                BridgeNames.name(node, instance.getNetwork().getNetwork()),
+                extraHosts(instance, gateway)
+                        .map(host -> host.getValue() + " " + host.getKey() + "\n")
+                        .collect(Collectors.joining()));
+    }
 
-/** Returns a container's own names, each with its address. */
-private static Stream<Map.Entry<String, String>> extraHosts(InstanceItem instance, String gateway) {
-return instance.getProcess().getExtraHostsList().stream().map(entry -> entry.split("=", 2)).map(parts -> Map.entry(parts[0], parts[1].equals(ContainerProcess.HOST_GATEWAY) ? gateway : parts[1]));
-}
+    /** Returns a container's own names, each with its address. */
+    private static Stream<Map.Entry<String, String>> extraHosts(InstanceItem instance, String gateway) {
+        return instance.getProcess().getExtraHostsList().stream()
+                .map(entry -> entry.split("=", 2))
+                .map(parts -> Map.entry(parts[0], parts[1].equals(ContainerProcess.HOST_GATEWAY) ? gateway : parts[1]));
+    }
 
     /**
      * Configures a new container that is in no network. It does not join the engine's default bridge, where the filter
@@ -125,10 +133,14 @@ return instance.getProcess().getExtraHostsList().stream().map(entry -> entry.spl
             createWithAnyRange(docker, name);
         }
         ObjectNode host = container.withObjectProperty("HostConfig").put("NetworkMode", name);
-if (instance.getProcess().getExtraHostsCount() > 0) {
-String gateway = docker.request("GET", "/networks/" + name).json().at("/IPAM/Config/0/Gateway").asString("");
-extraHosts(instance, gateway).forEach(each -> host.withArrayProperty("ExtraHosts").add(each.getKey() + ":" + each.getValue()));
-}
+        if (instance.getProcess().getExtraHostsCount() > 0) {
+            String gateway = docker.request("GET", "/networks/" + name)
+                    .json()
+                    .at("/IPAM/Config/0/Gateway")
+                    .asString("");
+            extraHosts(instance, gateway)
+                    .forEach(each -> host.withArrayProperty("ExtraHosts").add(each.getKey() + ":" + each.getValue()));
+        }
     }
 
     private void createWithAnyRange(DockerConnection docker, String name) throws IOException {

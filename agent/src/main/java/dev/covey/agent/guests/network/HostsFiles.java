@@ -1,5 +1,4 @@
 package dev.covey.agent.guests.network;
-import java.util.stream.Stream;
 
 import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.model.guests.NetworkNames;
@@ -17,10 +16,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Maintains the hosts(5) files through which instances resolve each other's names. All containers of a network on this
- * worker share one file, so they also see instances that are added later. Those with entries of their own share a variant, which begins with these. Thread-safe.
+ * worker share one file, so they also see instances that are added later. Those with entries of their own share a
+ * variant, which begins with these. Thread-safe.
  */
 public final class HostsFiles {
 
@@ -30,9 +31,9 @@ public final class HostsFiles {
             """;
 
     /** Ends the entries that a variant has before those of its network. */
-private static final String END_OF_OWN = "# The network's names follow.\n";
+    private static final String END_OF_OWN = "# The network's names follow.\n";
 
-private final String node;
+    private final String node;
     private final Path directory;
     private Map<String, String> known = Map.of();
 
@@ -48,43 +49,50 @@ private final String node;
     }
 
     /** Returns the hosts file of a bridge, creating it if necessary. */
-public Path file(String bridge) throws IOException { return file(bridge, ""); }
+    public Path file(String bridge) throws IOException {
+        return file(bridge, "");
+    }
 
-/** The same for a container with lines of its own. */
-public synchronized Path file(String bridge, String own) throws IOException {
-Path file = directory.resolve(own.isEmpty() ? bridge : bridge + "." + BridgeNames.digest(own));
-if (!Files.exists(file)) {
-Files.createDirectories(directory);
-write(file, (own.isEmpty() ? "" : own + END_OF_OWN) + known.getOrDefault(bridge, LOCALHOST_ENTRIES));
-}
-return file;
-}
+    /** The same for a container with lines of its own. */
+    public synchronized Path file(String bridge, String own) throws IOException {
+        Path file = directory.resolve(own.isEmpty() ? bridge : bridge + "." + BridgeNames.digest(own));
+        if (!Files.exists(file)) {
+            Files.createDirectories(directory);
+            write(file, (own.isEmpty() ? "" : own + END_OF_OWN) + known.getOrDefault(bridge, LOCALHOST_ENTRIES));
+        }
+        return file;
+    }
 
-/** Deletes the hosts files of a bridge that no container uses. */
-public synchronized void forget(String bridge) throws IOException {
-for (Path file : filesOf(bridge)) { Files.deleteIfExists(file); }
-}
+    /** Deletes the hosts files of a bridge that no container uses. */
+    public synchronized void forget(String bridge) throws IOException {
+        for (Path file : filesOf(bridge)) {
+            Files.deleteIfExists(file);
+        }
+    }
 
-private List<Path> filesOf(String bridge) {
-return Stream.ofNullable(directory.toFile().list((_, name) -> (name + ".").startsWith(bridge + "."))).flatMap(Stream::of).map(directory::resolve).toList();
-}
+    private List<Path> filesOf(String bridge) {
+        return Stream.ofNullable(directory.toFile().list((_, name) -> (name + ".").startsWith(bridge + ".")))
+                .flatMap(Stream::of)
+                .map(directory::resolve)
+                .toList();
+    }
 
-synchronized void update(List<SegmentItem> segments) throws IOException {
-Map<String, String> now = new HashMap<>();
-segments.forEach(s -> now.put(BridgeNames.name(node, s.getNetwork()), text(s)));
-for (Map.Entry<String, String> each : now.entrySet()) {
-if (!each.getValue().equals(known.get(each.getKey()))) {
-for (Path file : filesOf(each.getKey())) {
-String old = Files.readString(file);
-int end = old.indexOf(END_OF_OWN);
-write(file, (end < 0 ? "" : old.substring(0, end) + END_OF_OWN) + each.getValue());
-}
-}
-}
-known = now;
-}
+    synchronized void update(List<SegmentItem> segments) throws IOException {
+        Map<String, String> now = new HashMap<>();
+        segments.forEach(s -> now.put(BridgeNames.name(node, s.getNetwork()), text(s)));
+        for (Map.Entry<String, String> each : now.entrySet()) {
+            if (!each.getValue().equals(known.get(each.getKey()))) {
+                for (Path file : filesOf(each.getKey())) {
+                    String old = Files.readString(file);
+                    int end = old.indexOf(END_OF_OWN);
+                    write(file, (end < 0 ? "" : old.substring(0, end) + END_OF_OWN) + each.getValue());
+                }
+            }
+        }
+        known = now;
+    }
 
-/** Returns the content of a network's hosts file; only localhost for an unknown network. */
+    /** Returns the content of a network's hosts file; only localhost for an unknown network. */
     public synchronized String entries(String network) {
         return known.getOrDefault(BridgeNames.name(node, network), LOCALHOST_ENTRIES);
     }

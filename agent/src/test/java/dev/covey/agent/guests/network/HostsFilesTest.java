@@ -50,19 +50,20 @@ final class HostsFilesTest {
     }
 
     @Test
-void aContainersOwnEntriesStayAndReachNoOther() throws Exception {
-settle("db");
-Path own = files.file(BRIDGE, "192.0.2.7 printer\n");
+    void aContainersOwnEntriesStayAndReachNoOther() throws Exception {
+        settle("db");
+        Path own = files.file(BRIDGE, "192.0.2.7 printer\n");
 
-settle("db", "cache");
+        settle("db", "cache");
 
-assertThat(own).content().startsWith("192.0.2.7 printer\n").endsWith("10.200.0.1 cache\n");
-assertThat(files.file(BRIDGE)).content().doesNotContain("printer");
-files.forget(BRIDGE);
-assertThat(own).doesNotExist();
-}
+        assertThat(own).content().startsWith("192.0.2.7 printer\n").endsWith("10.200.0.1 cache\n");
+        assertThat(files.file(BRIDGE)).content().doesNotContain("printer");
+        files.forget(BRIDGE);
+        assertThat(own).doesNotExist();
+    }
 
-@Test void theHostsFileIsWorldReadable() throws Exception {
+    @Test
+    void theHostsFileIsWorldReadable() throws Exception {
         assertThat(Files.getPosixFilePermissions(files.file(BRIDGE))).contains(PosixFilePermission.OTHERS_READ);
     }
 

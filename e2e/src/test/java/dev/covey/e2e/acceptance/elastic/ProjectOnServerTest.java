@@ -173,23 +173,27 @@ final class ProjectOnServerTest {
     }
 
     @Test
-@Order(6)
-void aContainerReachesAProgramOfItsWorker() {
-lab.write("/root/local/compose.yaml", """
+    @Order(6)
+    void aContainerReachesAProgramOfItsWorker() {
+        lab.write("/root/local/compose.yaml", """
                 services:
                   app:
                     {image: %s, command: sleep 999, stop_signal: SIGKILL,
                      extra_hosts: ["host.docker.internal:host-gateway"]}
                 """.formatted(ApplicationLab.IMAGE));
-for (LabHost worker : List.of(one, two)) { worker.run("mkdir /root/www && echo host >/root/www/file"); }
-try (var _ = one.start("www", "busybox httpd -f -p 8099 -h /root/www"); var _ = two.start("www", "busybox httpd -f -p 8099 -h /root/www")) {
-lab.run("local", "covey project deploy");
-assertThat(fetch("local app", "host.docker.internal:8099")).isEqualTo("host");
-}
-lab.run("local", "covey project delete local --yes");
-}
+        for (LabHost worker : List.of(one, two)) {
+            worker.run("mkdir /root/www && echo host >/root/www/file");
+        }
+        try (var _ = one.start("www", "busybox httpd -f -p 8099 -h /root/www");
+                var _ = two.start("www", "busybox httpd -f -p 8099 -h /root/www")) {
+            lab.run("local", "covey project deploy");
+            assertThat(fetch("local app", "host.docker.internal:8099")).isEqualTo("host");
+        }
+        lab.run("local", "covey project delete local --yes");
+    }
 
-@Test @Order(7)
+    @Test
+    @Order(7)
     void aVersionThatCrashesAfterTheCommandHasReturnedIsRolledBack() {
         lab.write("/root/late/compose.yaml", """
                 services:
@@ -210,7 +214,8 @@ lab.run("local", "covey project delete local --yes");
     }
 
     @Test
-    @Order(8) void underPressureTheServiceFurthestAboveItsReservationIsKilled() {
+    @Order(8)
+    void underPressureTheServiceFurthestAboveItsReservationIsKilled() {
         lab.run(".", "covey project delete late --yes && covey project delete shop --yes && covey node drain two");
         lab.write("/root/greedy/compose.yaml", """
             services:

@@ -1,6 +1,6 @@
 package dev.covey.master.elastic.balancers;
-import dev.covey.master.cluster.membership.ObservedNode;
 
+import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.model.Resource;
 import dev.covey.model.elastic.ElasticKinds;
@@ -21,20 +21,28 @@ public final class FailedChecks {
         return instance.status()
                 .map(InstanceStatus::why)
                 .filter(why -> !why.isEmpty())
-                .or(() -> isPending(instance) ? workersProblem(resources, instance) : failure(resources, instance).map("The health check fails: %s."::formatted))
+                .or(() -> isPending(instance)
+                        ? workersProblem(resources, instance)
+                        : failure(resources, instance).map("The health check fails: %s."::formatted))
                 .orElse("");
     }
 
     private static boolean isPending(Resource<InstanceSpec, InstanceStatus> instance) {
-return instance.status().filter(status -> status.state() == InstanceStatus.State.PENDING).isPresent();
-}
+        return instance.status()
+                .filter(status -> status.state() == InstanceStatus.State.PENDING)
+                .isPresent();
+    }
 
-/** The checks of an instance that has not started say nothing about it. */
-private static Optional<String> workersProblem(Resources resources, Resource<InstanceSpec, InstanceStatus> instance) {
-return instance.status().flatMap(status -> ObservedNode.of(resources.view(), status.node()).degradation()).map("Its worker is degraded. "::concat);
-}
+    /** The checks of an instance that has not started say nothing about it. */
+    private static Optional<String> workersProblem(
+            Resources resources, Resource<InstanceSpec, InstanceStatus> instance) {
+        return instance.status()
+                .flatMap(status ->
+                        ObservedNode.of(resources.view(), status.node()).degradation())
+                .map("Its worker is degraded. "::concat);
+    }
 
-private static Optional<String> failure(Resources resources, Resource<InstanceSpec, InstanceStatus> instance) {
+    private static Optional<String> failure(Resources resources, Resource<InstanceSpec, InstanceStatus> instance) {
         String cluster =
                 instance.spec().owner().map(InstanceSpec.Owner::cluster).orElse("");
         List<ObservedBalancer> reports = resources.list(ElasticKinds.LOAD_BALANCER).stream()

@@ -47,7 +47,10 @@ record ComposeSearch(Map<String, ForeignApplication> found, List<String> notes) 
 
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(15);
 
-    /** Asks all ready workers at once, unless the project has services. Throws if one is silent and data is at stake. Blocks. */
+    /**
+     * Asks all ready workers at once, unless the project has services. Throws if one is silent and data is at stake.
+     * Blocks.
+     */
     static ComposeSearch run(
             String project, ProjectDefinition definition, Resources resources, NodeRequestBroker broker) {
         if (!FeatureLevel.isKnownToReach(resources.view(), 3)
@@ -64,7 +67,8 @@ record ComposeSearch(Map<String, ForeignApplication> found, List<String> notes) 
         Map<String, ForeignApplication> found = new ConcurrentSkipListMap<>();
         Set<String> notes = new ConcurrentSkipListSet<>();
         var workers = resources.stream(CoreKinds.NODE)
-                .filter(node -> hasEngine(node, resources) && node.spec().availability() == NodeSpec.Availability.ACTIVE)
+                .filter(node ->
+                        hasEngine(node, resources) && node.spec().availability() == NodeSpec.Availability.ACTIVE)
                 .toList();
         Semaphore ended = new Semaphore(0);
         try (TaskRunner tasks = new TaskRunner("compose-search")) {
@@ -81,9 +85,12 @@ record ComposeSearch(Map<String, ForeignApplication> found, List<String> notes) 
             ended.acquireUninterruptibly(workers.size());
         }
         if (!notes.isEmpty() && !definition.volumes().isEmpty()) {
-throw CommandPreconditions.conflict("worker_silent", notes.iterator().next() + " The project might start without its data. Try again, or drain that worker.");
-}
-return new ComposeSearch(found, List.copyOf(notes));
+            throw CommandPreconditions.conflict(
+                    "worker_silent",
+                    notes.iterator().next()
+                            + " The project might start without its data. Try again, or drain that worker.");
+        }
+        return new ComposeSearch(found, List.copyOf(notes));
     }
 
     private static ProjectSpec owned(String project, Resources resources) {

@@ -485,7 +485,9 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                     .addAllTmpfs(process.tmpfs())
                     .setHostname(process.hostname())
                     .setStopSignal(process.stopSignal())
-                    .setOpenStdin(process.openStdin()).addAllExtraHosts(process.extraHosts()).addAllExtraGroups(process.extraGroups()));
+                    .setOpenStdin(process.openStdin())
+                    .addAllExtraHosts(process.extraHosts())
+                    .addAllExtraGroups(process.extraGroups()));
         }
     }
 

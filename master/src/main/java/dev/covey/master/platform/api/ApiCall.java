@@ -1,5 +1,4 @@
 package dev.covey.master.platform.api;
-import dev.covey.pki.Sha256Digests;
 
 import dev.covey.master.platform.auth.ApiCaller;
 import dev.covey.master.platform.command.CommandActor;
@@ -11,6 +10,7 @@ import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.http.RequestPeer;
 import dev.covey.master.platform.http.RequestTarget;
 import dev.covey.model.json.Json;
+import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.ids.IdGenerator;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -72,11 +72,15 @@ public record ApiCall(
     }
 
     /** The header Idempotency-Key, which payment libraries send, may be quoted and may have any text. */
-private static Optional<String> chosenId(ApiRequest request) {
-return request.header(REQUEST_ID).or(() -> request.header("Idempotency-Key").map(key -> key.strip().replaceAll("^\"|\"$", "")).filter(key -> !key.isEmpty()).map(key -> ID.matcher(key).matches() ? key : Sha256Digests.hex(key)));
-}
+    private static Optional<String> chosenId(ApiRequest request) {
+        return request.header(REQUEST_ID)
+                .or(() -> request.header("Idempotency-Key")
+                        .map(key -> key.strip().replaceAll("^\"|\"$", ""))
+                        .filter(key -> !key.isEmpty())
+                        .map(key -> ID.matcher(key).matches() ? key : Sha256Digests.hex(key)));
+    }
 
-/** Whether its id makes a repetition safe. The database does not record what instances run. */
+    /** Whether its id makes a repetition safe. The database does not record what instances run. */
     boolean isRepeatable() {
         return chosenId(request).isPresent()
                 && !request.target().path().matches(".*/instances/[^/]+(:restart|/console|/commands.*)");

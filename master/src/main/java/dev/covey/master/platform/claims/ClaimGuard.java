@@ -202,8 +202,10 @@ public final class ClaimGuard {
         if (other.use() == ClaimUse.PROGRAM) {
             return "Choose another, or stop that program. The node notices that within a few seconds.";
         }
-        if (wanted.use() == ClaimUse.BALANCER) { return "Choose another (--port)."; }
-if (wanted.use() == ClaimUse.SITES) {
+        if (wanted.use() == ClaimUse.BALANCER) {
+            return "Choose another (--port).";
+        }
+        if (wanted.use() == ClaimUse.SITES) {
             return other.use() == ClaimUse.INBOUND
                     ? "Move the inbound to another port first. With one of the sites as its masquerade (--own-site), it can then share port 443."
                     : "Sites need that port.";

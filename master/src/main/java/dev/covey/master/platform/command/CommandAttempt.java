@@ -93,8 +93,13 @@ final class CommandAttempt {
                         done.revision(),
                         Optional.empty(),
                         true));
-            case CommitOutcome.Unknown _ when key.remote() && RequestLog.hasOnlyDigest(view.keys(), id) -> fail(CommandPreconditions.conflict("already_applied", "A request with the id '%s' was already applied. Its answer is no longer kept.".formatted(key.id())));
-case CommitOutcome failure -> failWith(failure);
+            case CommitOutcome.Unknown _
+            when key.remote() && RequestLog.hasOnlyDigest(view.keys(), id) ->
+                fail(CommandPreconditions.conflict(
+                        "already_applied",
+                        "A request with the id '%s' was already applied. Its answer is no longer kept."
+                                .formatted(key.id())));
+            case CommitOutcome failure -> failWith(failure);
         }
         return result.isDone();
     }

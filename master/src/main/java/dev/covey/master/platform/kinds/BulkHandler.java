@@ -123,7 +123,7 @@ final class BulkHandler {
             }
             table = kind.table().filter(_ -> request.action().equals(BulkRequest.CSV));
             kind.prepare(request.action(), call);
-fingerprint = Sha256Digests.sha256(call.idempotencyKey().body());
+            fingerprint = Sha256Digests.sha256(call.idempotencyKey().body());
             CommandContext confirmed = executor.dryRun(call, call.caller().actor(), same -> same);
             stored = confirmed.resources().view();
             dryRun = new PendingChanges(stored);

@@ -152,8 +152,8 @@ public final class KindEndpoints {
 
     private ApiResponse handle(ResourceKind<?, ?> kind, String verb, ApiCall call) {
         KindWrite write = kind.write(verb);
-kind.prepare(verb, call);
-return switch (verb) {
+        kind.prepare(verb, call);
+        return switch (verb) {
             case KindWrite.CREATE -> executor.create(call, write.command().apply(request("", write, call)));
             case KindWrite.DELETE -> delete(kind, command(kind, write, call), call);
             default -> executor.change(call, command(kind, write, call));

@@ -56,7 +56,7 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     private final Map<String, Class<? extends Record>> requests = new LinkedHashMap<>();
     private final Map<String, Function<WriteRequest, Command>> parts = new HashMap<>();
     private final Map<String, Runnable> preparations = new HashMap<>();
-private final List<Option> switches = new ArrayList<>();
+    private final List<Option> switches = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
     private final List<Reference<S, T>> references = new ArrayList<>();
     private KindReferences enforcer = KindReferences.NONE;
@@ -281,21 +281,29 @@ private final List<Option> switches = new ArrayList<>();
                 write -> edit(verb.name(), write, edit.apply(write.body(request))));
     }
 
-    /** Lets its {@link #settings} be exported and imported as CSV. An export also has the {@code shown} fields.
- *
- * @param keptIfEmpty the settings whose default is too generous for a cell that somebody has only left empty
- */
-public ResourceKind<S, T> csv(List<String> keptIfEmpty, String... shown) {
+    /**
+     * Lets its {@link #settings} be exported and imported as CSV. An export also has the {@code shown} fields.
+     *
+     * @param keptIfEmpty the settings whose default is too generous for a cell that somebody has only left empty
+     */
+    public ResourceKind<S, T> csv(List<String> keptIfEmpty, String... shown) {
         table = Optional.of(new SettingsTable(SettingField.of(settings.orElseThrow()), keptIfEmpty, List.of(shown)));
         return this;
     }
 
     /** Runs a step that may block once before each request for a write, however many resources that names. */
-public ResourceKind<S, T> before(String verb, Runnable step) { preparations.put(verb, step); return this; }
+    public ResourceKind<S, T> before(String verb, Runnable step) {
+        preparations.put(verb, step);
+        return this;
+    }
 
-void prepare(String verb, ApiCall call) { if (!call.isDryRun()) { preparations.getOrDefault(verb, () -> {}).run(); } }
+    void prepare(String verb, ApiCall call) {
+        if (!call.isDryRun()) {
+            preparations.getOrDefault(verb, () -> {}).run();
+        }
+    }
 
-/** Has the command line say what to do after a creation. {@code %s} stands for the name. */
+    /** Has the command line say what to do after a creation. {@code %s} stands for the name. */
     public ResourceKind<S, T> afterCreation(String hint) {
         writes.computeIfPresent(
                 KindWrite.CREATE,

@@ -49,7 +49,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
     @FunctionalInterface
     public interface Completion<S> {
         /** Returns the specification to store, given the request, which it must not change. */
-S apply(S spec, ObjectNode request, ResourceChange change);
+        S apply(S spec, ObjectNode request, ResourceChange change);
     }
 
     /** The fields of a request that every kind has. */

@@ -138,7 +138,10 @@ record SettingsTable(List<SettingField> settings, List<String> keptIfEmpty, List
                 text.matches("(?i)true|false") ? nodes.booleanNode(Boolean.parseBoolean(text)) : nodes.stringNode(text);
             case "int", "Integer", "long", "Long" ->
                 text.matches("[0-9]{1,18}") ? nodes.numberNode(Long.parseLong(text)) : nodes.stringNode(text);
-            case "Instant" -> text.equalsIgnoreCase("never") ? nodes.nullNode() : nodes.stringNode(text.contains("T") ? text : text + "T00:00:00Z");
+            case "Instant" ->
+                text.equalsIgnoreCase("never")
+                        ? nodes.nullNode()
+                        : nodes.stringNode(text.contains("T") ? text : text + "T00:00:00Z");
             default -> nodes.stringNode(text);
         };
     }

@@ -1,6 +1,7 @@
 package dev.covey.master.vpn.addresses;
 
 import dev.covey.master.platform.command.DataLossRule;
+import dev.covey.master.vpn.addresses.AddressUsers.AddressUser;
 import dev.covey.model.PluralForms;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
@@ -9,7 +10,9 @@ import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.net.HostLiterals;
 import dev.covey.model.vpn.VpnKinds;
+import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.resource.Resources;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -75,23 +78,28 @@ public record EndedAddresses(Resources before, Resources after) {
     }
 
     private Stream<String> sentences() {
-        return AddressUsers.byUrl(before).entrySet().stream()
-                .sorted(Comparator.<Map.Entry<String, List<LastFetch>>>comparingInt(
+        return AddressUsers.byUrl(before, ClusterTime.read(before.view()).orElse(Instant.EPOCH)).entrySet().stream()
+                .sorted(Comparator.<Map.Entry<String, List<AddressUser>>>comparingInt(
                                 each -> -each.getValue().size())
                         .thenComparing(Map.Entry::getKey))
                 .flatMap(each -> sentence(each.getKey(), each.getValue()).stream())
                 .limit(MAX_SENTENCES);
     }
 
-    private Optional<String> sentence(String url, List<LastFetch> fetches) {
+    private Optional<String> sentence(String url, List<AddressUser> fetches) {
+        long waiting = AddressUsers.waiting(fetches);
         return fetches.stream()
-                .map(LastFetch::address)
+                .map(AddressUser::address)
                 .distinct()
                 .flatMap(address -> address.parsed().flatMap(parts -> wayOut(address, parts)).stream())
                 .findFirst()
                 .map(advice ->
-                        "%s last fetched the subscription at %s. After this change, their apps get no more updates there. %s 'covey user addresses' shows when nobody is left."
-                                .formatted(PluralForms.count(fetches.size(), "user"), url, advice));
+                        "%s the subscription at %s%s. After this change, their apps get no more updates there. %s 'covey user addresses' shows when nobody is left."
+                                .formatted(
+                                        PluralForms.count(fetches.size(), "user has", "users have"),
+                                        url,
+                                        waiting == 0 ? "" : ", and %d never fetched it".formatted(waiting),
+                                        advice));
     }
 
     /** Returns what to do instead; empty if the change leaves the address as it is. */

@@ -12,6 +12,7 @@ import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.store.StoreView;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,12 +36,22 @@ record PendingUsageCommit(Map<NodeLedger, Part> parts, List<RowMutation> deletio
     /** Returns each user's counter after the commit. */
     Map<Long, UsageCounter> counters(LongFunction<UsageCounter> before) {
         Map<Long, UsageCounter> counters = new TreeMap<>();
-        for (Part part : parts.values()) {
-            part.sums()
-                    .forEach((number, sum) -> counters.put(
-                            number,
-                            counters.computeIfAbsent(number, before::apply).plus(sum.up, sum.down, sum.weighted)));
-        }
+        Map<Long, Long> most = new HashMap<>();
+        parts.forEach((node, part) -> part.sums().forEach((number, sum) -> {
+            UsageCounter old = counters.computeIfAbsent(number, before::apply);
+            long bytes = sum.up + sum.down;
+            UsageCounter next = old.plus(sum.up, sum.down, sum.weighted);
+            // An app that tests its servers sends a little to each.
+            boolean busiest = bytes > most.getOrDefault(number, 0L);
+            most.merge(number, bytes, Math::max);
+            counters.put(
+                    number,
+                    part.mark()
+                            .countedAt()
+                            .filter(_ -> busiest)
+                            .map(at -> next.countedAt(at, node.node))
+                            .orElse(next));
+        }));
         return counters;
     }
 

@@ -1,4 +1,5 @@
 package dev.covey.master.vpn.assignments;
+
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

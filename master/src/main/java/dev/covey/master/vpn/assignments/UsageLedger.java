@@ -1,6 +1,4 @@
 package dev.covey.master.vpn.assignments;
-import java.util.Deque;
-import java.util.ArrayDeque;
 
 import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.master.platform.dispatch.DispatchMailbox;
@@ -21,7 +19,9 @@ import dev.covey.wire.v1.UsageBatch;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -49,9 +49,9 @@ final class UsageLedger {
     private static final ExponentialBackoff AGAIN =
             new ExponentialBackoff(Duration.ofMillis(200), Duration.ofSeconds(10));
     /** A worker reads its core every second. */
-private static final Duration REPORTED_WITHIN = Duration.ofMillis(1300);
+    private static final Duration REPORTED_WITHIN = Duration.ofMillis(1300);
 
-private static final int MAX_NODES = 100;
+    private static final int MAX_NODES = 100;
     private static final int MAX_FORMER_OWNERS = 100_000;
 
     /**
@@ -80,10 +80,10 @@ private static final int MAX_NODES = 100;
     private final Set<RowMutation> deletions = new HashSet<>();
     private final Deque<Waiter> waiters = new ArrayDeque<>();
 
-/** Somebody who waits for the commit of all batches that arrive until a monotonic time. */
-private record Waiter(long until, Runnable done) {}
+    /** Somebody who waits for the commit of all batches that arrive until a monotonic time. */
+    private record Waiter(long until, Runnable done) {}
 
-private @Nullable PendingUsageCommit commit;
+    private @Nullable PendingUsageCommit commit;
     private boolean asking;
     private boolean urgent;
 
@@ -235,12 +235,16 @@ private @Nullable PendingUsageCommit commit;
     }
 
     /** Commits without delay for a moment, and runs an action once the traffic until now is in the store. */
-void catchUp(long nanos, Runnable done) { waiters.add(new Waiter(nanos + REPORTED_WITHIN.toNanos(), done)); }
+    void catchUp(long nanos, Runnable done) {
+        waiters.add(new Waiter(nanos + REPORTED_WITHIN.toNanos(), done));
+    }
 
-/** Commits pending usage if it is due. */
-void flush(long nanos) {
-while (commit == null && !waiters.isEmpty() && waiters.element().until() <= Math.min(nanos, oldest)) { waiters.remove().done().run(); }
-urgent |= !waiters.isEmpty() && oldest != Long.MAX_VALUE;
+    /** Commits pending usage if it is due. */
+    void flush(long nanos) {
+        while (commit == null && !waiters.isEmpty() && waiters.element().until() <= Math.min(nanos, oldest)) {
+            waiters.remove().done().run();
+        }
+        urgent |= !waiters.isEmpty() && oldest != Long.MAX_VALUE;
         if (asking || nanos < notBefore) {
             return;
         }
@@ -264,8 +268,11 @@ urgent |= !waiters.isEmpty() && oldest != Long.MAX_VALUE;
         if (commit != null || urgent || !deletions.isEmpty()) {
             return Optional.of(Duration.ofNanos(Math.max(0, notBefore - nanos)));
         }
-        if (!waiters.isEmpty()) { return Optional.of(Duration.ofNanos(Math.max(0, waiters.element().until() - nanos))); }
-return oldest == Long.MAX_VALUE ? Optional.empty()
+        if (!waiters.isEmpty()) {
+            return Optional.of(Duration.ofNanos(Math.max(0, waiters.element().until() - nanos)));
+        }
+        return oldest == Long.MAX_VALUE
+                ? Optional.empty()
                 : Optional.of(Duration.ofNanos(Math.max(0, oldest + EVERY.toNanos() - nanos)));
     }
 

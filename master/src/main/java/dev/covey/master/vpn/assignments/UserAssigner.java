@@ -34,11 +34,16 @@ public final class UserAssigner implements DispatchFeature {
         this.usage = new UsageReportHandler(context, users, check);
         this.ledger = usage.ledger();
         this.loader = new IncrementalUserLoader(context, users, ledger);
-barrier.attach(done -> context.mailbox().post(() -> catchUp(done))); }
+        barrier.attach(done -> context.mailbox().post(() -> catchUp(done)));
+    }
 
-private void catchUp(Runnable done) {
-if (context.resources().view().ids(VpnKinds.INBOUND).isEmpty()) { done.run(); } else { ledger.catchUp(context.now().getAsLong(), done); }
-}
+    private void catchUp(Runnable done) {
+        if (context.resources().view().ids(VpnKinds.INBOUND).isEmpty()) {
+            done.run();
+        } else {
+            ledger.catchUp(context.now().getAsLong(), done);
+        }
+    }
 
     @Override
     public List<String> watched() {

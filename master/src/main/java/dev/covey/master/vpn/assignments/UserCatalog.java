@@ -114,6 +114,11 @@ public final class UserCatalog implements SharedAssignments {
                 .orElse(0);
     }
 
+    /** Returns the id of the user with a number. */
+    public Optional<String> idOf(long number) {
+        return account(number).map(UserAssignment::id);
+    }
+
     /** The user with a number. */
     Optional<UserAssignment> account(long number) {
         return accounts.get(number) instanceof UserAssignment user ? Optional.of(user) : Optional.empty();

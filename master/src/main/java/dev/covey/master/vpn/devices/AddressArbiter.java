@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -32,6 +33,7 @@ public final class AddressArbiter implements DispatchFeature {
 
     private final LongSupplier now;
     private final Limits limits;
+    private final LongConsumer onRefusal;
 
     /** By user and address, in the order of arrival: when it was last reported. */
     private final Map<Long, SequencedMap<String, Long>> places = new HashMap<>();
@@ -50,8 +52,10 @@ public final class AddressArbiter implements DispatchFeature {
      * Creates an arbiter for one leader term.
      *
      * @param now monotonic nanoseconds
+     * @param onRefusal is given the number of a user with each heartbeat that has a refused address of theirs
      */
-    public AddressArbiter(LongSupplier now, Limits limits) {
+    public AddressArbiter(LongSupplier now, Limits limits, LongConsumer onRefusal) {
+        this.onRefusal = onRefusal;
         this.now = now;
         this.limits = limits;
     }
@@ -68,6 +72,7 @@ public final class AddressArbiter implements DispatchFeature {
             int limit = limits.of(each.getUser(), node);
             if (limit > 0 && each.getAddress().length() <= MAX_ADDRESS_LENGTH && !admit(each, limit)) {
                 refused.add(each);
+                onRefusal.accept(each.getUser());
             }
         }
         return refused;

@@ -1,9 +1,12 @@
 package dev.covey.master.vpn.limits;
 
+import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.StoredAt;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
@@ -11,9 +14,26 @@ import java.util.Optional;
  * user's specification.
  *
  * @param weighted bytes times the coefficient of the node that carried them
+ * @param last absent in sums, and until traffic is counted
  */
+@OmitsAbsentFields
 @StoredAt(UsageCounter.PREFIX)
-public record UsageCounter(long up, long down, long weighted) {
+public record UsageCounter(long up, long down, long weighted, Optional<LastTraffic> last) {
+
+    /** When traffic was last counted, in cluster time, and the id of the node that carried most of it. */
+    public record LastTraffic(Instant at, String node) {}
+
+    /** Creates a counter of bytes alone. */
+    public UsageCounter(long up, long down, long weighted) {
+        this(up, down, weighted, Optional.empty());
+    }
+
+    /** Returns a copy with the time and place of its newest bytes. */
+    public UsageCounter countedAt(Instant now, String node) {
+        return new UsageCounter(
+                up, down, weighted, Optional.of(new LastTraffic(now.truncatedTo(ChronoUnit.SECONDS), node)));
+    }
+
     /** The prefix of all counters. */
     public static final String PREFIX = "c/";
 
@@ -42,7 +62,7 @@ public record UsageCounter(long up, long down, long weighted) {
 
     /** The counter with more bytes. */
     public UsageCounter plus(long moreUp, long moreDown, long moreWeighted) {
-        return new UsageCounter(up + moreUp, down + moreDown, weighted + moreWeighted);
+        return new UsageCounter(up + moreUp, down + moreDown, weighted + moreWeighted, last);
     }
 
     /** The sum of two counters. */

@@ -152,7 +152,7 @@ public final class UserLimitController implements Controller {
 
     private static WebhookMessage.Account describe(Resource<?, ?> user, UserSpec spec, Resources resources) {
         UserSettings settings = spec.inThisPeriod();
-return new WebhookMessage.Account(
+        return new WebhookMessage.Account(
                 user.id(),
                 user.name(),
                 UsageCounter.of(resources.view(), spec.number()).used(spec.usedOffsetBytes()),

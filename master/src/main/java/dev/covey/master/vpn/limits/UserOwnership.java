@@ -1,5 +1,4 @@
 package dev.covey.master.vpn.limits;
-import dev.covey.model.vpn.UserAllowance;
 
 import dev.covey.master.cluster.administrators.OwnedUsers;
 import dev.covey.master.platform.command.Command;
@@ -16,6 +15,7 @@ import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.access.AdminSpec;
 import dev.covey.model.cluster.access.ResellerQuota;
 import dev.covey.model.vpn.PlanSpec;
+import dev.covey.model.vpn.UserAllowance;
 import dev.covey.model.vpn.UserSettings;
 import dev.covey.model.vpn.UserSpec;
 import dev.covey.model.vpn.VpnKinds;
@@ -101,10 +101,11 @@ public final class UserOwnership {
         if (!plans.isEmpty() && resetsUsage(before, after)) {
             throw exceeded("You cannot reset usage, because you may only sell plans.");
         }
-        if (!plans.isEmpty() && after.topUpBytes() > before.map(UserSpec::topUpBytes).orElse(0L)) {
-throw exceeded("You cannot add data, because you may only sell plans.");
-}
-if (plans.isEmpty() || changed.isEmpty()) {
+        if (!plans.isEmpty()
+                && after.topUpBytes() > before.map(UserSpec::topUpBytes).orElse(0L)) {
+            throw exceeded("You cannot add data, because you may only sell plans.");
+        }
+        if (plans.isEmpty() || changed.isEmpty()) {
             return;
         }
         String names = plans.stream()
@@ -119,8 +120,10 @@ if (plans.isEmpty() || changed.isEmpty()) {
                 .require(VpnKinds.PLAN, after.settings().plan().orElseThrow())
                 .spec();
         boolean isNewPlan = changed.contains("plan");
-        long added = before.map(PlanTerms::allowanceOf).map(UserAllowance::addedBytes).orElse(0L);
-for (String field : PlanTerms.exceededTerms(plan, added, after.settings(), context.now())) {
+        long added = before.map(PlanTerms::allowanceOf)
+                .map(UserAllowance::addedBytes)
+                .orElse(0L);
+        for (String field : PlanTerms.exceededTerms(plan, added, after.settings(), context.now())) {
             FieldChecks.require(
                     !isNewPlan && !changed.contains(field),
                     field,

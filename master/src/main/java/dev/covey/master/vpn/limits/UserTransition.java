@@ -57,7 +57,7 @@ record UserTransition(UserSpec spec, UserStatus status, List<UserEvent> events, 
         UserSpec next = (resets ? spec.inNextPeriod(counter.weighted()) : spec).withSettings(settings);
         Instant anchor = settings.resetAnchor().orElse(user.meta().createdAt());
         long used = counter.used(next.usedOffsetBytes());
-State own = State.of(next.inThisPeriod(), used, time);
+        State own = State.of(next.inThisPeriod(), used, time);
         boolean limitedByOwner = quotaExhausted && own.allowsAccess();
         State state = limitedByOwner ? State.LIMITED : own;
         boolean awaitsUse = settings.startsOnFirstUse()

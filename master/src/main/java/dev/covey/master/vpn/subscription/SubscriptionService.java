@@ -38,7 +38,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -56,7 +55,7 @@ public final class SubscriptionService {
     private final SecretUnsealer unsealer;
     private final InstantSource time;
     private volatile Consumer<Resource<UserSpec, UserStatus>> importedUrlUsed = _ -> {};
-    private volatile BiConsumer<String, SubscriptionClient> fetched = (_, _) -> {};
+    private volatile FetchListener fetched = (_, _, _) -> {};
     private final RoutingSnapshotCache cache;
     private final AccountDetailsLoader details;
 
@@ -87,8 +86,15 @@ public final class SubscriptionService {
         importedUrlUsed = listener;
     }
 
-    /** Registers the listener that is told the id of each user who is found, and who has asked. It must not block. */
-    public void onFetch(BiConsumer<String, SubscriptionClient> listener) {
+    /** Learns of each request for a user's subscription. It must not block. */
+    @FunctionalInterface
+    public interface FetchListener {
+        /** Is given the user's id, who has asked, and what they get. */
+        void fetched(String user, SubscriptionClient client, SubscriptionProfile profile);
+    }
+
+    /** Registers the one listener. */
+    public void onFetch(FetchListener listener) {
         fetched = listener;
     }
 
@@ -109,9 +115,11 @@ public final class SubscriptionService {
      * @throws ProblemException if the user's secrets cannot be opened, or a new device cannot be recorded
      */
     public Optional<SubscriptionProfile> find(StoreView view, String token, SubscriptionClient client) {
-        var found = user(view, token);
-        found.ifPresent(user -> fetched.accept(user.id(), client));
-        return found.map(user -> details.addTo(profileOrLog(view, user, token), view, user, client));
+        return user(view, token).map(user -> {
+            SubscriptionProfile profile = details.addTo(profileOrLog(view, user, token), view, user, client);
+            fetched.fetched(user.id(), client, profile);
+            return profile;
+        });
     }
 
     private SubscriptionProfile profileOrLog(StoreView view, Resource<UserSpec, UserStatus> user, String token) {

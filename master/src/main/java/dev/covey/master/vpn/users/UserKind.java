@@ -1,6 +1,4 @@
 package dev.covey.master.vpn.users;
-import dev.covey.master.vpn.limits.OwnedUserIndex;
-import dev.covey.model.vpn.UserAllowance;
 
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ResourceHeader;
@@ -14,8 +12,11 @@ import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
 import dev.covey.master.platform.trash.TrashBin;
 import dev.covey.master.vpn.addresses.LastFetch;
+import dev.covey.master.vpn.addresses.UserRefusals;
+import dev.covey.master.vpn.addresses.UserRefusals.UserRefusal;
 import dev.covey.master.vpn.devices.UserDevices;
 import dev.covey.master.vpn.imported.ImportedView;
+import dev.covey.master.vpn.limits.OwnedUserIndex;
 import dev.covey.master.vpn.limits.PlanTerms;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.master.vpn.limits.UserOwnership;
@@ -27,6 +28,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.ValueFormat;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.TrashSpec;
+import dev.covey.model.vpn.UserAllowance;
 import dev.covey.model.vpn.UserSettings;
 import dev.covey.model.vpn.UserSpec;
 import dev.covey.model.vpn.UserStatus;
@@ -86,7 +88,7 @@ public final class UserKind {
                         UserKind::reset)
                 .action(UserTopUps.EXTEND, UserTopUps.ExtendRequest.class, UserTopUps.ExtendRequest::edit)
                 .action(UserTopUps.SHORTEN, UserTopUps.ShortenRequest.class, UserTopUps.ShortenRequest::edit)
-.action(UserTopUps.ADD_DATA, UserTopUps.AddDataRequest.class, UserTopUps.AddDataRequest::edit)
+                .action(UserTopUps.ADD_DATA, UserTopUps.AddDataRequest.class, UserTopUps.AddDataRequest::edit)
                 .csv(List.of("dataLimitBytes", "expiresAt", "holdSeconds"), "usedBytes", "status.state")
                 .action(
                         new Verb("forget-devices", "Forgets all devices of a user.", "has no devices now", "", false),
@@ -117,7 +119,16 @@ public final class UserKind {
                                 .orElse("{holdSeconds:seconds} after first use|never"),
                         Column.of("Online", "online"),
                         Column.of("Top-up", "topUpBytes", ValueFormat.TRAFFIC).detail(),
-Column.of("Fetched from", "fetchedFrom").detail(),
+                        Column.of("Last connected", "lastConnection.at", ValueFormat.DATE)
+                                .orElse("never")
+                                .detail(),
+                        Column.of("Connected to", "lastConnection.nodeName").detail(),
+                        Column.of("Last fetched", "lastFetch.at", ValueFormat.DATE)
+                                .orElse("never")
+                                .detail(),
+                        Column.of("App", "lastFetch.app").detail(),
+                        Column.of("Fetched from", "fetchedFrom").detail(),
+                        Column.of("Refused", "refusals").detail(),
                         Column.of("Routes", "routeNames").orElse("all").detail(),
                         Column.of("Plan", "planName").detail(),
                         Column.of("Owner", "ownerName").detail(),
@@ -143,53 +154,90 @@ Column.of("Fetched from", "fetchedFrom").detail(),
             @OmittedIfEmpty Optional<Instant> nextResetAt) {}
 
     /**
+     * A user's last traffic.
+     *
+     * @param nodeName The node that carried most of it; empty if that was removed.
+     */
+    public record LastConnectionView(Instant at, String nodeName) {}
+
+    /**
+     * The last request for a user's subscription.
+     *
+     * @param at A repetition within an hour is not recorded.
+     * @param app Its User-Agent; empty if that is unknown.
+     */
+    public record LastFetchView(Instant at, String app) {}
+
+    /**
      * A VPN user as the API returns it.
      *
      * @param addedBytes The part of the data limit that was bought for every period, and stays with another plan.
- * @param topUpBytes What the user may use on top of the data limit, until the usage is next reset.
- * @param fetchedFrom The address at which the user last fetched the subscription, without the token.
+     * @param topUpBytes What the user may use on top of the data limit, until the usage is next reset.
+     * @param fetchedFrom The address at which the user last fetched the subscription, without the token.
+     * @param refusals The last refusal for each reason, newest first.
      */
     public record UserView(
             @FlattenedFields ResourceHeader header,
             long number,
             @FlattenedFields UserSettings settings,
-            long addedBytes, long topUpBytes, long usedBytes, long upBytes,
+            long addedBytes,
+            long topUpBytes,
+            long usedBytes,
+            long upBytes,
             long downBytes,
             List<String> routeNames,
             @OmittedIfEmpty Optional<String> planName,
             @OmittedIfEmpty Optional<String> ownerName,
             int online,
             @OmittedIfEmpty Optional<String> fetchedFrom,
+            @OmittedIfEmpty Optional<LastFetchView> lastFetch,
+            @OmittedIfEmpty Optional<LastConnectionView> lastConnection,
+            List<UserRefusal> refusals,
             @OmittedIfEmpty Optional<ImportedView> imported,
             UserStatusView status) {
 
         /** Builds the view of a stored resource. */
         public static UserView of(Resource<?, ?> resource, UserSpec spec, ViewContext context) {
             UsageCounter counter = UsageCounter.of(context.resources().view(), spec.number());
+            Optional<LastFetch> fetch =
+                    LastFetch.of(context.resources().view(), resource.id()).filter(LastFetch::isFetched);
             return new UserView(
                     ResourceHeader.of(resource),
                     spec.number(),
-                    spec.settings(), spec.allowance().map(UserAllowance::addedBytes).orElse(0L), spec.topUpBytes(), counter.used(spec.usedOffsetBytes()),
+                    spec.settings(),
+                    spec.allowance().map(UserAllowance::addedBytes).orElse(0L),
+                    spec.topUpBytes(),
+                    counter.used(spec.usedOffsetBytes()),
                     counter.up(),
                     counter.down(),
                     RouteKind.names(spec.settings().routes(), context),
                     spec.settings().plan().map(id -> context.name(VpnKinds.PLAN, id)),
                     spec.settings().owner().map(id -> context.name(CoreKinds.ADMIN, id)),
                     context.onlineUsers().contains(spec.number()) ? 1 : 0,
-                    LastFetch.of(context.resources().view(), resource.id())
-                            .map(last -> last.address().url()),
+                    fetch.map(last -> last.address().url()),
+                    fetch.map(last -> new LastFetchView(last.at(), last.app().orElse(""))),
+                    counter.last()
+                            .map(last -> new LastConnectionView(last.at(), context.name(CoreKinds.NODE, last.node()))),
+                    UserRefusals.of(context.resources().view(), resource.id()),
                     ImportedView.of(spec, context),
-                    status(resource, spec, counter, context)); }
+                    status(resource, spec, counter, context));
+        }
 
-/** The stored state follows a payment only after its answer, so this derives it. */
-private static UserStatusView status(Resource<?, ?> resource, UserSpec spec, UsageCounter counter, ViewContext context) {
-Instant now = context.live().time().instant();
-UserStatus.State own = UserStatus.State.of(spec.inThisPeriod(), counter.used(spec.usedOffsetBytes()), now);
-UserStatus.State state = own.allowsAccess() && OwnedUserIndex.isOwnerOverQuota(context.resources().view(), spec.settings()) ? UserStatus.State.LIMITED : own;
-Optional<UserStatus> stored = resource.status().map(UserStatus.class::cast);
-Instant since = stored.map(old -> old.state() == state ? old.since() : now).orElse(resource.meta().createdAt());
-return new UserStatusView(state, since, stored.flatMap(UserStatus::nextResetAt));
-}
+        /** The stored state follows a payment only after its answer, so this derives it. */
+        private static UserStatusView status(
+                Resource<?, ?> resource, UserSpec spec, UsageCounter counter, ViewContext context) {
+            Instant now = context.live().time().instant();
+            UserStatus.State own = UserStatus.State.of(spec.inThisPeriod(), counter.used(spec.usedOffsetBytes()), now);
+            UserStatus.State state = own.allowsAccess()
+                            && OwnedUserIndex.isOwnerOverQuota(
+                                    context.resources().view(), spec.settings())
+                    ? UserStatus.State.LIMITED
+                    : own;
+            Optional<UserStatus> stored = resource.status().map(UserStatus.class::cast);
+            Instant since = stored.map(old -> old.state() == state ? old.since() : now)
+                    .orElse(resource.meta().createdAt());
+            return new UserStatusView(state, since, stored.flatMap(UserStatus::nextResetAt));
+        }
     }
 
     /**
@@ -227,7 +275,9 @@ return new UserStatusView(state, since, stored.flatMap(UserStatus::nextResetAt))
         long counted =
                 UsageCounter.of(change.resources().view(), user.spec().number()).weighted();
         UserSpec next = user.spec().inNextPeriod(counted);
-if (!next.equals(user.spec())) { change.builder().update(user, next); }
+        if (!next.equals(user.spec())) {
+            change.builder().update(user, next);
+        }
         return change.plan("usage at " + counted + " bytes");
     }
 

@@ -14,6 +14,7 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.qr.QrSvg;
+import dev.covey.master.vpn.addresses.FetchRecorder;
 import dev.covey.master.vpn.subscription.SubscriptionService;
 import dev.covey.master.vpn.subscription.UserLinks;
 import dev.covey.model.FlattenedFields;
@@ -25,7 +26,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** REST endpoints for the subscription URLs, share links and QR codes of VPN users. */
-public record UserLinkEndpoints(CommandExecutor executor, SubscriptionService subscriptions, InstantSource time) {
+public record UserLinkEndpoints(
+        CommandExecutor executor, SubscriptionService subscriptions, FetchRecorder fetches, InstantSource time) {
 
     private static final String TAG = "users";
     private static final String ONE = SELF + "/users/{user}";
@@ -82,7 +84,10 @@ public record UserLinkEndpoints(CommandExecutor executor, SubscriptionService su
     }
 
     private UserLinks links(ApiCall call, ReadResult result) {
-        return subscriptions.links(result.resources().find(VpnKinds.USER, call.variable("user")));
+        var user = result.resources().find(VpnKinds.USER, call.variable("user"));
+        UserLinks links = subscriptions.links(user);
+        fetches.handedOut(user.id(), links.subscriptionUrl());
+        return links;
     }
 
     private ApiResponse qr(ApiCall call) {

@@ -82,7 +82,8 @@ final class UserTableTest {
         load("name,note,dataLimitBytes\nanna,kept,5", "");
         String file = "\uFEFFname;enabled;dataLimitBytes\r\nanna;FALSE;\r\nben;;5E+10\r\ncleo;;7\r\n";
         assertThat(load(file, "?plan=true").at("/items/0/fields").findValuesAsString("field"))
-                .contains("enabled").doesNotContain("dataLimitBytes");
+                .contains("enabled")
+                .doesNotContain("dataLimitBytes");
         assertThat(field("anna", "enabled")).isEqualTo("true");
         assertThat(load(file, "").findValuesAsString("outcome")).containsExactly("changed", "refused", "changed");
         assertThat(export()).contains("anna,false,5,,,kept", "cleo,true,7");

@@ -76,7 +76,7 @@ final class EndedAddressesTest {
             assertThat(answer.status()).as(answer.text()).isBetween(200, 204);
         } else {
             assertThat(answer.code()).as(answer.text()).isEqualTo("destroys_data");
-            assertThat(answer.text()).contains("1 user last fetched the subscription at " + url, advice);
+            assertThat(answer.text()).contains("1 user has the subscription at " + url, advice);
             assertThat(root.send(request.replaceFirst("^\\S+ \\S+", "$0?destroyData=true"))
                             .status())
                     .isBetween(200, 204);
@@ -84,7 +84,7 @@ final class EndedAddressesTest {
     }
 
     @Test
-    void aUserWhoHasMovedOnIsNoLongerCounted() {
+    void aUserWhoHasMovedOnIsCountedForAnotherWeek() {
         fetchedAt("https://198.51.100.7:8443/sub", "old");
         assertThat(root.send("DELETE nodes/old?plan=true").json().path("destroys"))
                 .hasSize(1);
@@ -105,9 +105,62 @@ final class EndedAddressesTest {
                         .path("fetchedFrom")
                         .asString()
                         .endsWith("/feed"));
+        assertThat(root.send("DELETE nodes/old").code())
+                .as("another device may still be there")
+                .isEqualTo("destroys_data");
+        fixture.time.advance(Duration.ofDays(7));
+        root.send("PATCH users/anna {'note': 'a week later'}");
         assertThat(root.send("DELETE nodes/old").status()).isEqualTo(204);
         root.send("DELETE users/anna");
         assertThat(fixture.store.view().list(LastFetch.PREFIX)).isEmpty();
+    }
+
+    @Test
+    void aUserWhoWasGivenAUrlCountsBeforeTheirFirstRequest() {
+        root.send("GET users/anna/link");
+        Awaitility.await()
+                .until(() -> root.send("GET subscription-addresses")
+                                .json()
+                                .at("/items/0/waitingUsers")
+                                .asInt(0)
+                        == 1);
+
+        assertThat(root.send("PATCH /v1/clusters/self {'subscriptionUrls': ['https://c/c']}")
+                        .text())
+                .contains("https://a.example/feed, and 1 never fetched it");
+        assertThat(root.send("GET users/anna").json().has("lastFetch")).isFalse();
+    }
+
+    @Test
+    void aUserShowsTheirAppAndWhyItGotNoServers() {
+        root.send("PATCH users/anna {'deviceLimit': 1}");
+        String link = URI.create(root.send("GET users/anna/link")
+                        .json()
+                        .path("subscriptionUrl")
+                        .asString())
+                .getPath();
+        TestApiClient app = stranger.with("User-Agent", "Happ/3.1");
+
+        app.with("X-HWID", "phone").get(link);
+        app.with("X-HWID", "laptop").get(link);
+        awaitRefusals("deviceLimit");
+        app.get(link);
+        awaitRefusals("noDeviceId", "deviceLimit");
+        root.send("PATCH users/anna {'expiresAt': '2001-01-01T00:00:00Z'}");
+        app.get(link);
+        awaitRefusals("expired", "noDeviceId", "deviceLimit");
+
+        assertThat(root.send("GET users/anna").json().at("/lastFetch/app").asString())
+                .isEqualTo("Happ/3.1");
+    }
+
+    private void awaitRefusals(String... reasons) {
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(root.send("GET users/anna")
+                                .json()
+                                .path("refusals")
+                                .findValuesAsString("reason"))
+                        .containsExactly(reasons));
     }
 
     @Test

@@ -13,7 +13,7 @@ final class AddressArbiterTest {
     private final FakeClock clock = new FakeClock();
     private int limit = 2;
     private final AddressArbiter arbiter =
-            new AddressArbiter(clock::nanos, (_, node) -> node.equals("foreign") ? 0 : limit);
+            new AddressArbiter(clock::nanos, (_, node) -> node.equals("foreign") ? 0 : limit, _ -> {});
 
     /** Addresses that start with "waiting" are refused by their worker already. */
     private List<String> refused(String node, String... addresses) {

@@ -1,25 +1,26 @@
 package dev.covey.master.vpn.limits;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.covey.master.wiring.ApiFixture;
-import java.util.ArrayList;
-import dev.covey.master.wiring.TestApiClient;
-import java.util.Random;
-import java.util.OptionalLong;
-import org.junit.jupiter.api.Timeout;
-import java.util.List;
-import tools.jackson.databind.JsonNode;
-import dev.covey.model.json.Json;
-import dev.covey.runtime.resource.ResourceSeeder;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.Test;
-import dev.covey.model.vpn.VpnKinds;
-import java.time.Instant;
-import dev.covey.runtime.resource.Resources;
-import org.junit.jupiter.api.AutoClose;
-import java.util.Map;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.TestApiClient;
+import dev.covey.model.json.Json;
+import dev.covey.model.vpn.VpnKinds;
+import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.Resources;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Random;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** What a user has paid for is neither lost nor given away. */
 @Timeout(120)
@@ -44,13 +45,18 @@ final class UserBillingTest {
     }
 
     private void importCsv(String file) {
-        assertThat(root.post(SELF + "/users:bulk", Json.text(Map.of("action", "csv", "csv", file))).json().path("failed").asInt()).isZero();
+        assertThat(root.post(SELF + "/users:bulk", Json.text(Map.of("action", "csv", "csv", file)))
+                        .json()
+                        .path("failed")
+                        .asInt())
+                .isZero();
     }
 
     /** Does what the controller does after a plan has changed. */
     private void followPlan() {
         Resources resources = new Resources(fixture.store.view());
-        new ResourceSeeder(fixture.store).change(VpnKinds.USER, anna().path("id").asString(), user -> PlanTerms.follow(user, resources));
+        new ResourceSeeder(fixture.store)
+                .change(VpnKinds.USER, anna().path("id").asString(), user -> PlanTerms.follow(user, resources));
     }
 
     @Test
@@ -80,7 +86,10 @@ final class UserBillingTest {
         followPlan();
         send("POST users/anna:extend {'seconds': %d}".formatted(335 * DAY));
 
-        assertThat(send("PATCH users/anna {'plan': 'other'}").path("holdSeconds").asLong()).isEqualTo(365 * DAY);
+        assertThat(send("PATCH users/anna {'plan': 'other'}")
+                        .path("holdSeconds")
+                        .asLong())
+                .isEqualTo(365 * DAY);
         assertThat(expiry(send("PATCH users/anna {'plan': 'running'}"))).isEqualTo(now() + 365 * DAY);
     }
 
@@ -90,7 +99,9 @@ final class UserBillingTest {
         assertThat(anna().at("/status/state").asString()).isEqualTo("expired");
 
         for (int attempt = 0; attempt < 2; attempt++) {
-            JsonNode paid = root.with("Idempotency-Key", "\"order #7\"").post(ANNA + ":extend", "{\"seconds\": 86400}").json();
+            JsonNode paid = root.with("Idempotency-Key", "\"order #7\"")
+                    .post(ANNA + ":extend", "{\"seconds\": 86400}")
+                    .json();
             assertThat(paid.at("/status/state").asString()).isEqualTo("active");
             assertThat(expiry(paid)).isEqualTo(now() + DAY);
         }
@@ -108,7 +119,10 @@ final class UserBillingTest {
     void aRefundOfAllTimeOnHoldEndsTheAccount() {
         send("POST users {'name': 'anna', 'holdSeconds': 100}");
 
-        assertThat(send("POST users/anna:shorten {'seconds': 100}").at("/status/state").asString()).isEqualTo("expired");
+        assertThat(send("POST users/anna:shorten {'seconds': 100}")
+                        .at("/status/state")
+                        .asString())
+                .isEqualTo("expired");
     }
 
     /** What the seller has written down. */
@@ -139,7 +153,10 @@ final class UserBillingTest {
             send(steps.getLast());
             followPlan();
             JsonNode user = anna();
-            assertThat(List.of(user.path("dataLimitBytes").asLong(), user.path("topUpBytes").asLong(), expiry(user)))
+            assertThat(List.of(
+                            user.path("dataLimitBytes").asLong(),
+                            user.path("topUpBytes").asLong(),
+                            expiry(user)))
                     .as("%s", steps)
                     .containsExactly(ledger.limit(), ledger.topUp, ledger.end);
         }
@@ -150,23 +167,46 @@ final class UserBillingTest {
         long bytes = 1000L * random.nextInt(1, 4);
         long seconds = DAY * random.nextInt(1, 40);
         switch (random.nextInt(9)) {
-            case 0 -> { ledger.added += bytes; return "POST users/anna:add-data {'bytes': %d}".formatted(bytes); }
-            case 1 -> { ledger.topUp += bytes; return "POST users/anna:add-data {'bytes': %d, 'once': true}".formatted(bytes); }
-            case 2 -> { ledger.topUp = 0; return "POST users/anna:reset"; }
-            case 3 -> { ledger.end = Math.max(ledger.end, now()) + seconds; return "POST users/anna:extend {'seconds': %d}".formatted(seconds); }
-            case 4 -> { ledger.end -= seconds; return "POST users/anna:shorten {'seconds': %d}".formatted(seconds); }
+            case 0 -> {
+                ledger.added += bytes;
+                return "POST users/anna:add-data {'bytes': %d}".formatted(bytes);
+            }
+            case 1 -> {
+                ledger.topUp += bytes;
+                return "POST users/anna:add-data {'bytes': %d, 'once': true}".formatted(bytes);
+            }
+            case 2 -> {
+                ledger.topUp = 0;
+                return "POST users/anna:reset";
+            }
+            case 3 -> {
+                ledger.end = Math.max(ledger.end, now()) + seconds;
+                return "POST users/anna:extend {'seconds': %d}".formatted(seconds);
+            }
+            case 4 -> {
+                ledger.end -= seconds;
+                return "POST users/anna:shorten {'seconds': %d}".formatted(seconds);
+            }
             case 5 -> {
                 ledger.plan = 1 - ledger.plan;
                 ledger.override = OptionalLong.empty();
                 ledger.end = Math.max(ledger.end, now() + 30 * DAY);
                 return "PATCH users/anna {'plan': 'p%d'}".formatted(ledger.plan);
             }
-            case 6 -> { ledger.plans[ledger.plan] = bytes; return "PATCH plans/p%d {'dataLimitBytes': %d}".formatted(ledger.plan, bytes); }
-            case 7 -> { ledger.override = OptionalLong.empty(); return "PATCH users/anna {'dataLimitBytes': null}"; }
+            case 6 -> {
+                ledger.plans[ledger.plan] = bytes;
+                return "PATCH plans/p%d {'dataLimitBytes': %d}".formatted(ledger.plan, bytes);
+            }
+            case 7 -> {
+                ledger.override = OptionalLong.empty();
+                return "PATCH users/anna {'dataLimitBytes': null}";
+            }
             default -> {
                 if (bytes != ledger.limit()) {
                     ledger.added = bytes == ledger.plans[ledger.plan] + ledger.added ? ledger.added : 0;
-                    ledger.override = bytes == ledger.plans[ledger.plan] + ledger.added ? OptionalLong.empty() : OptionalLong.of(bytes);
+                    ledger.override = bytes == ledger.plans[ledger.plan] + ledger.added
+                            ? OptionalLong.empty()
+                            : OptionalLong.of(bytes);
                 }
                 return "PATCH users/anna {'dataLimitBytes': %d}".formatted(bytes);
             }

@@ -1,10 +1,10 @@
 package dev.covey.master.vpn.limits;
-import dev.covey.model.vpn.UserAllowance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.UserAllowance;
 import dev.covey.model.vpn.UserSettings;
 import dev.covey.model.vpn.UserSpec;
 import dev.covey.model.vpn.UserStatus;
@@ -86,22 +86,27 @@ class UserLimitControllerTest {
     }
 
     @Test
-void aTopUpLastsUntilTheScheduledReset() {
-user(1000, Optional.empty());
-bench.seed.change(VpnKinds.USER, "u", user -> user.withSettings(user.settings().withReset(Optional.of("daily"))).withAllowance(Optional.of(UserAllowance.NONE.withTopUpBytes(500))));
-counted(1499);
-assertThat(state()).isEqualTo(State.ACTIVE);
-counted(1500);
-assertThat(state()).isEqualTo(State.LIMITED);
+    void aTopUpLastsUntilTheScheduledReset() {
+        user(1000, Optional.empty());
+        bench.seed.change(
+                VpnKinds.USER,
+                "u",
+                user -> user.withSettings(user.settings().withReset(Optional.of("daily")))
+                        .withAllowance(Optional.of(UserAllowance.NONE.withTopUpBytes(500))));
+        counted(1499);
+        assertThat(state()).isEqualTo(State.ACTIVE);
+        counted(1500);
+        assertThat(state()).isEqualTo(State.LIMITED);
 
-bench.clock.advance(Duration.ofDays(1));
-bench.settle();
-assertThat(state()).isEqualTo(State.ACTIVE);
-counted(2500);
-assertThat(state()).isEqualTo(State.LIMITED);
-}
+        bench.clock.advance(Duration.ofDays(1));
+        bench.settle();
+        assertThat(state()).isEqualTo(State.ACTIVE);
+        counted(2500);
+        assertThat(state()).isEqualTo(State.LIMITED);
+    }
 
-@Test void aUserExpiresOnTimeByClusterTime() {
+    @Test
+    void aUserExpiresOnTimeByClusterTime() {
         Instant at = bench.clock.instant().plusSeconds(3600);
         user(0, Optional.of(at));
         bench.pass(Duration.ofSeconds(3598));
