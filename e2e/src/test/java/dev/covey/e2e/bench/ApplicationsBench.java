@@ -1,4 +1,5 @@
 package dev.covey.e2e.bench;
+import static org.awaitility.Awaitility.await;
 
 import static dev.covey.e2e.bench.VolumeBench.seconds;
 
@@ -144,7 +145,8 @@ record ApplicationsBench(BenchReport report) {
             shell("podman rm --force --volumes web db && podman network rm plain && podman volume rm plain-data");
             lab.write("/root/%s/compose.yaml".formatted(size), COMPOSE.formatted(size, "image: " + flask()));
             lab.write("/root/%s/built.yaml".formatted(size), COMPOSE.formatted(size, "build: ."));
-            Times ours = measure(
+            await("the node notices that Podman's port is free").atMost(Duration.ofMinutes(1)).until(() -> lab.tried(size, "GREETING= covey project deploy --plan").exit() == 0);
+Times ours = measure(
                     "covey project deploy",
                     "covey project deploy",
                     "covey project deploy -f built.yaml --take-over",
