@@ -1,7 +1,7 @@
 package dev.covey.e2e.bench;
-import static org.awaitility.Awaitility.await;
 
 import static dev.covey.e2e.bench.VolumeBench.seconds;
+import static org.awaitility.Awaitility.await;
 
 import dev.covey.e2e.acceptance.ApplicationLab;
 import dev.covey.e2e.acceptance.PodmanSetup;
@@ -145,8 +145,12 @@ record ApplicationsBench(BenchReport report) {
             shell("podman rm --force --volumes web db && podman network rm plain && podman volume rm plain-data");
             lab.write("/root/%s/compose.yaml".formatted(size), COMPOSE.formatted(size, "image: " + flask()));
             lab.write("/root/%s/built.yaml".formatted(size), COMPOSE.formatted(size, "build: ."));
-            await("the node notices that Podman's port is free").atMost(Duration.ofMinutes(1)).until(() -> lab.tried(size, "GREETING= covey project deploy --plan").exit() == 0);
-Times ours = measure(
+            await("the node notices that Podman's port is free")
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> lab.tried(size, "GREETING= covey project deploy --plan")
+                                    .exit()
+                            == 0);
+            Times ours = measure(
                     "covey project deploy",
                     "covey project deploy",
                     "covey project deploy -f built.yaml --take-over",

@@ -4,7 +4,6 @@ import dev.covey.master.elastic.clusters.RolloutJob;
 import dev.covey.master.elastic.control.ClusterVersion;
 import dev.covey.master.elastic.control.ProjectVersion;
 import dev.covey.master.elastic.control.ProjectVersion.DeployPhase;
-import dev.covey.master.guests.images.ImagePull;
 import dev.covey.master.guests.images.ImagePullJob;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobCommandRunner;
@@ -65,31 +64,16 @@ public record ProjectDeployJob(ImagePullJob images, RolloutJob rollouts, JobComm
     }
 
     @Override
-    public String run(JobContext job) throws InterruptedException {
+    public String run(JobContext job) throws InterruptedException, IOException {
         String text = seals.open(
                 new Key(CoreKinds.OPERATION, job.operation()).specRow(),
                 job.parameters(Parameters.class).sealed());
         DeployOrder order = StoredJson.read(Json.utf8(text), DeployOrder.class);
         Map<String, String> pulled = new TreeMap<>(order.images());
-        for (var pull : order.pulls().entrySet()) {
-            pulled.put(
-                    pull.getKey(),
-                    steps.once(
-                            job,
-                            "pull " + pull.getValue().reference() + " "
-                                    + pull.getValue().login(),
-                            () -> pull(job, pull.getValue())));
+        try (var pulls = new ProjectPulls(images, steps, job)) {
+            pulled.putAll(pulls.all(order.pulls()));
         }
         return deploy(job, order, pulled);
-    }
-
-    private String pull(JobContext job, ImagePull pull) throws InterruptedException {
-        try {
-            return images.pull(job, pull);
-        } catch (IOException e) {
-            throw ProjectOperations.failed(
-                    "image_pull", "Cannot pull %s: %s.".formatted(pull.reference(), e.getMessage()));
-        }
     }
 
     /**

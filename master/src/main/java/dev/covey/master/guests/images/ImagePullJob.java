@@ -28,17 +28,24 @@ import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.Pull;
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Pulls an image from a registry once, so that all workers run the same copy. The active master does it itself if it
@@ -46,6 +53,7 @@ import java.util.stream.Stream;
  */
 public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer, Clock clock) implements OperationJob {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ImagePullJob.class);
     private static final String PULL = "Pull the image from the registry";
 
     /** Bounds the request. A layer that is not listed is sent again, but still stored once. */
@@ -87,6 +95,23 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer, Cloc
      * a failed pull leaves behind is pruned. Blocks.
      */
     public String pull(JobContext context, ImagePull asked) throws InterruptedException, IOException {
+        try (BegunPull begun = begin(context, asked)) {
+            return begun.finish();
+        }
+    }
+
+    /** A pull whose download may be under way. For the job's thread. Closing it discards what was not finished. */
+    @FunctionalInterface
+    public interface BegunPull extends Closeable {
+        /** Does the rest of {@link #pull}. Blocks. */
+        String finish() throws InterruptedException, IOException;
+
+        @Override
+        default void close() throws IOException {}
+    }
+
+    /** Resolves a reference. If the master pulls the image itself, its download goes on in the background. */
+    public BegunPull begin(JobContext context, ImagePull asked) throws InterruptedException {
         context.stage(PULL);
         new ImageReference(asked.reference())
                 .registry()
@@ -101,7 +126,7 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer, Cloc
                 .map(Resource::id)
                 .toList();
         if (asked.node().isEmpty() && !appointed.isEmpty()) {
-            return pullThroughWorker(
+            return () -> pullThroughWorker(
                     context,
                     asked,
                     workers.stream().filter(appointed::contains).toList(),
@@ -109,7 +134,7 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer, Cloc
         }
         Optional<String> architecture = architecture(context.resources(), workers.getFirst());
         if (!asked.node().isEmpty() || architecture.isEmpty()) {
-            return pullThroughWorker(context, asked, workers, "");
+            return () -> pullThroughWorker(context, asked, workers, "");
         }
         ImageReference reference = new ImageReference(asked.reference());
         Pull.Builder login = login(context.resources(), asked);
@@ -128,32 +153,86 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer, Cloc
             }
         } catch (IOException | IllegalArgumentException e) {
             // An engine may know a mirror, a proxy or a private authority.
-            return pullThroughWorker(
+            return () -> pullThroughWorker(
                     context,
                     asked,
                     workers,
                     "The master cannot pull %s: %s. ".formatted(asked.reference(), e.getMessage()));
         }
-        return download(context, asked, registry, manifest);
+        return new MasterPull(context, asked, registry, manifest);
     }
 
-    private String download(JobContext context, ImagePull asked, RegistryClient registry, ImageManifest manifest)
-            throws InterruptedException {
-        // A run of the previous leader term may still be cleaning up its own files.
-        try (var download =
-                new RegistryDownload(receiver.images(), "pull-%s-%d-".formatted(context.operation(), clock.nanos()))) {
-            List<ImageBlob> layers = download.fetch(manifest, registry, context::step);
-            context.stage(ImageReceiver.STAGE);
-            var image = register(
-                    context,
-                    asked,
-                    image(asked, manifest.digest(), Json.utf8(manifest.configuration()).length, layers));
-            requireMatch(manifest, image);
-            long received = download.newBytes();
-            download.adopt();
-            return finish(context, asked, image, received);
-        } catch (IOException e) {
-            throw failed("Cannot pull %s: %s.".formatted(asked.reference(), e.getMessage()));
+    /** The master's own download of an image. */
+    private final class MasterPull implements BegunPull {
+        private final JobContext context;
+        private final ImagePull asked;
+        private final ImageManifest manifest;
+        private final RegistryDownload download;
+        private final TaskRunner thread = new TaskRunner("pull");
+        private final CompletableFuture<List<ImageBlob>> layers = new CompletableFuture<>();
+
+        MasterPull(JobContext context, ImagePull asked, RegistryClient registry, ImageManifest manifest) {
+            this.context = context;
+            this.asked = asked;
+            this.manifest = manifest;
+            // A run of the previous leader term may still be cleaning up its own files.
+            this.download = new RegistryDownload(
+                    receiver.images(), "pull-%s-%d-".formatted(context.operation(), clock.nanos()));
+            thread.executeHeavy(() -> fetch(registry));
+        }
+
+        private void fetch(RegistryClient registry) {
+            try {
+                layers.complete(download.fetch(manifest, registry, context::step));
+            } catch (IOException | InterruptedException | RuntimeException e) {
+                layers.completeExceptionally(e);
+            } finally {
+                layers.completeExceptionally(new IOException("the download has ended early"));
+            }
+        }
+
+        @Override
+        public String finish() throws InterruptedException {
+            context.stage(PULL);
+            try {
+                List<ImageBlob> fetched = awaitLayers();
+                context.stage(ImageReceiver.STAGE);
+                var image = register(
+                        context,
+                        asked,
+                        image(asked, manifest.digest(), Json.utf8(manifest.configuration()).length, fetched));
+                requireMatch(manifest, image);
+                long received = download.newBytes();
+                download.adopt();
+                return ImagePullJob.this.finish(context, asked, image, received);
+            } catch (IOException e) {
+                throw failed("Cannot pull %s: %s.".formatted(asked.reference(), e.getMessage()));
+            }
+        }
+
+        private List<ImageBlob> awaitLayers() throws InterruptedException, IOException {
+            try {
+                return layers.get();
+            } catch (ExecutionException e) {
+                if (e.getCause() instanceof RuntimeException refusal) {
+                    throw refusal;
+                }
+                throw new IOException(
+                        String.valueOf(Objects.requireNonNull(e.getCause()).getMessage()), e);
+            }
+        }
+
+        /** The thread may be in the middle of a write, so its files are deleted when it has ended. */
+        @Override
+        public void close() {
+            var _ = layers.whenComplete((_, _) -> {
+                try {
+                    download.close();
+                } catch (IOException e) {
+                    LOG.warn("cannot delete the files of a pull", e);
+                }
+            });
+            thread.close();
         }
     }
 
@@ -208,6 +287,7 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer, Cloc
     /** The text {@code obstacle} says why the master does not pull, and precedes a refusal. */
     private String pullThroughWorker(JobContext context, ImagePull asked, List<String> workers, String obstacle)
             throws InterruptedException, IOException {
+        context.stage(PULL);
         String node = receiver.steps()
                 .once(
                         context,

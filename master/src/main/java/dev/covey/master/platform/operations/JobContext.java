@@ -6,6 +6,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.OperationSpec;
 import dev.covey.runtime.control.EffectScope;
+import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,10 @@ public final class JobContext {
     private final EffectScope scope;
     private final Store store;
     private final boolean resumed;
+
+    /** A job that polls reads the same rows many times a second. */
+    private final ResourceCache decoded = new ResourceCache();
+
     private String stage = "";
     private volatile @Nullable ProblemException unconfirmed;
 
@@ -69,7 +74,7 @@ public final class JobContext {
 
     /** Returns the current resources in the store. */
     public Resources resources() {
-        return new Resources(store.view());
+        return new Resources(store.view(), decoded);
     }
 
     /** Starts a stage and marks the previous one as succeeded. Throws if the job was cancelled. */
