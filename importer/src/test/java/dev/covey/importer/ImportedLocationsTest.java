@@ -233,9 +233,11 @@ final class ImportedLocationsTest {
 
         for (var change :
                 List.of(Map.of("urls", List.of("https://old.example:8001/sub")), Map.of("nodes", List.of("w2")))) {
-            assertThatThrownBy(() -> cluster.api.patch(panel, change)).hasMessageContaining("1 user last fetched");
+            assertThatThrownBy(() -> cluster.api.patch(panel, change))
+                    .hasMessageContaining("1 user has the subscription at");
         }
-        assertThat(cluster.api.delete(panel + "?plan=true").json().toString()).contains("1 user last fetched");
+        assertThat(cluster.api.delete(panel + "?plan=true").json().toString())
+                .contains("1 user has the subscription at");
         cluster.api.patch(panel, Map.of("enabled", false));
     }
 }

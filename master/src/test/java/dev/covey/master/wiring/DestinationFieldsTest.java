@@ -34,6 +34,7 @@ final class DestinationFieldsTest {
             Map.entry("(healthHost|serverNames?)", "a name inside a request or a handshake"),
             Map.entry("(hostKey|serverKey|proxyProtocol|ssh.server|mail to|:write target)", "no host"),
             Map.entry("hostname", "the name that a container has for itself"),
+            Map.entry("extraHosts", "lines of a container's own hosts file"),
             Map.entry("(ports|hostPorts).address", "where a worker listens"),
             Map.entry("((:deploy|:plan) source|files.source)", "says where a project's files were"),
             Map.entry("sourceAddress", "where connections come from"),

@@ -109,37 +109,37 @@ public final class UserKind {
                                 "",
                                 true),
                         (user, change) -> rotate(user, change, seals))
-                .columns(
-                        "Manages VPN users and their subscription URLs.",
-                        Column.of("State", "status.state"),
-                        Column.of("Used", "usedBytes", ValueFormat.TRAFFIC),
-                        Column.of("Limit", "dataLimitBytes", ValueFormat.TRAFFIC)
-                                .orElse("none"),
-                        Column.of("Expires", "expiresAt", ValueFormat.DATE)
-                                .orElse("{holdSeconds:seconds} after first use|never"),
-                        Column.of("Online", "online"),
-                        Column.of("Top-up", "topUpBytes", ValueFormat.TRAFFIC).detail(),
-                        Column.of("Last connected", "lastConnection.at", ValueFormat.DATE)
-                                .orElse("never")
-                                .detail(),
-                        Column.of("Connected to", "lastConnection.nodeName").detail(),
-                        Column.of("Last fetched", "lastFetch.at", ValueFormat.DATE)
-                                .orElse("never")
-                                .detail(),
-                        Column.of("App", "lastFetch.app").detail(),
-                        Column.of("Fetched from", "fetchedFrom").detail(),
-                        Column.of("Refused", "refusals").detail(),
-                        Column.of("Routes", "routeNames").orElse("all").detail(),
-                        Column.of("Plan", "planName").detail(),
-                        Column.of("Owner", "ownerName").detail(),
-                        Column.of("Next reset", "status.nextResetAt", ValueFormat.DATE)
-                                .detail(),
-                        Column.of("After first use", "holdSeconds", ValueFormat.SECONDS)
-                                .detail(),
-                        Column.of("Imported from", "imported.panel").detail(),
-                        Column.of("Imported URL", "imported.link").detail(),
-                        Column.of("Imported secrets", "imported.secrets").detail(),
-                        Column.of("Note", "note"));
+                .columns("Manages VPN users and their subscription URLs.", columns());
+    }
+
+    private static Column[] columns() {
+        return new Column[] {
+            Column.of("State", "status.state"),
+            Column.of("Used", "usedBytes", ValueFormat.TRAFFIC),
+            Column.of("Limit", "dataLimitBytes", ValueFormat.TRAFFIC).orElse("none"),
+            Column.of("Expires", "expiresAt", ValueFormat.DATE).orElse("{holdSeconds:seconds} after first use|never"),
+            Column.of("Online", "online"),
+            Column.of("Top-up", "topUpBytes", ValueFormat.TRAFFIC).detail(),
+            Column.of("Last connected", "lastConnection.at", ValueFormat.DATE)
+                    .orElse("never")
+                    .detail(),
+            Column.of("Connected to", "lastConnection.nodeName").detail(),
+            Column.of("Last fetched", "lastFetch.at", ValueFormat.DATE)
+                    .orElse("never")
+                    .detail(),
+            Column.of("App", "lastFetch.app").detail(),
+            Column.of("Fetched from", "fetchedFrom").detail(),
+            Column.of("Refused", "refusals").detail(),
+            Column.of("Routes", "routeNames").orElse("all").detail(),
+            Column.of("Plan", "planName").detail(),
+            Column.of("Owner", "ownerName").detail(),
+            Column.of("Next reset", "status.nextResetAt", ValueFormat.DATE).detail(),
+            Column.of("After first use", "holdSeconds", ValueFormat.SECONDS).detail(),
+            Column.of("Imported from", "imported.panel").detail(),
+            Column.of("Imported URL", "imported.link").detail(),
+            Column.of("Imported secrets", "imported.secrets").detail(),
+            Column.of("Note", "note")
+        };
     }
 
     /**

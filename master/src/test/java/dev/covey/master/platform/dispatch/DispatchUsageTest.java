@@ -48,7 +48,7 @@ class DispatchUsageTest {
         if (!counter.equals(UsageCounter.ZERO)) {
             var history = new TrafficHistory(bench.store, bench.clock)
                     .read(new Resources(bench.store.view()), 2, Optional.of(user), Optional.empty());
-            assertThat(history.users()).as("the history agrees").containsEntry(user, counter);
+            assertThat(history.users()).as("the history agrees").containsEntry(user, UsageCounter.ZERO.plus(counter));
         }
         return counter.weighted();
     }
@@ -318,7 +318,9 @@ class DispatchUsageTest {
         registered("w1").usage("e1", 1, 1, 1001);
         bench.pass(FLUSH);
 
-        assertThat(UsageCounter.of(bench.store.view(), 1)).isEqualTo(new UsageCounter(0, 1001, 1501));
+        UsageCounter counter = UsageCounter.of(bench.store.view(), 1);
+        assertThat(UsageCounter.ZERO.plus(counter)).isEqualTo(new UsageCounter(0, 1001, 1501));
+        assertThat(counter.last()).map(UsageCounter.LastTraffic::node).contains("w1");
     }
 
     @Test
