@@ -263,6 +263,12 @@ final class ComposeService {
         entries.map(entry -> entry.replaceFirst("=\\[(.*)]$", "=$1"))
                 .distinct()
                 .forEach(settings.putArray("extraHosts")::add);
+        if (settings.path("extraHosts")
+                .valueStream()
+                .anyMatch(entry -> entry.asString().endsWith("=host-gateway"))) {
+            hosts.warn(
+                    "names the worker, whose own programs are closed to containers until an administrator runs: covey cluster update --guest-allow-network ITS-ADDRESS");
+        }
     }
 
     private void readTerminal(String key, ComposeValue value) {

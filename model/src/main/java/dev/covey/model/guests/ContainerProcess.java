@@ -8,6 +8,7 @@ import dev.covey.model.ValueFormat;
 import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.net.HostLiterals;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -68,7 +69,7 @@ public record ContainerProcess(
             List.of(), "", "", 0, List.of(), false, false, List.of(), "", "", false, List.of(), List.of());
 
     /** The address in {@link #extraHosts} at which a container reaches its worker. */
-    public static final String HOST_GATEWAY = "host-gateway";
+    private static final String HOST_GATEWAY = "host-gateway";
 
     private static final int MAX_WORDS = 64;
     private static final int MAX_TMPFS_MOUNTS = 32;
@@ -161,5 +162,14 @@ public record ContainerProcess(
         FieldChecks.require(!openStdin, "openStdin", reason);
         FieldChecks.require(extraHosts.isEmpty(), "extraHosts", reason);
         FieldChecks.require(extraGroups.isEmpty(), "extraGroups", reason);
+    }
+
+    /** Returns the extra hosts on a worker. Those that stand for it are left out if it has only a name. */
+    public List<String> extraHostsOn(Optional<String> workerAddress) {
+        return extraHosts.stream()
+                .flatMap(entry -> entry.endsWith("=" + HOST_GATEWAY)
+                        ? workerAddress.map(entry.substring(0, entry.indexOf('=') + 1)::concat).stream()
+                        : Stream.of(entry))
+                .toList();
     }
 }

@@ -7,7 +7,6 @@ import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.network.PublishedPorts;
 import dev.covey.agent.platform.host.BridgeNames;
 import dev.covey.agent.platform.host.HostPrograms;
-import dev.covey.model.guests.ContainerProcess;
 import dev.covey.model.guests.PrivateSubnet;
 import dev.covey.model.json.Json;
 import dev.covey.wire.v1.InstanceItem;
@@ -22,7 +21,6 @@ import java.util.Set;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -108,19 +106,11 @@ final class DockerNetworks {
     }
 
     private Path hostsFile(InstanceItem instance) throws IOException {
-        String gateway = PrivateSubnet.parse(instance.getNetwork().getRange()).gateway();
         return files.file(
                 BridgeNames.name(node, instance.getNetwork().getNetwork()),
-                extraHosts(instance, gateway)
-                        .map(host -> host.getValue() + " " + host.getKey() + "\n")
+                instance.getProcess().getExtraHostsList().stream()
+                        .map(entry -> entry.replaceFirst("(.*)=(.*)", "$2 $1\n"))
                         .collect(Collectors.joining()));
-    }
-
-    /** Returns a container's own names, each with its address. */
-    private static Stream<Map.Entry<String, String>> extraHosts(InstanceItem instance, String gateway) {
-        return instance.getProcess().getExtraHostsList().stream()
-                .map(entry -> entry.split("=", 2))
-                .map(parts -> Map.entry(parts[0], parts[1].equals(ContainerProcess.HOST_GATEWAY) ? gateway : parts[1]));
     }
 
     /**
@@ -133,14 +123,9 @@ final class DockerNetworks {
             createWithAnyRange(docker, name);
         }
         ObjectNode host = container.withObjectProperty("HostConfig").put("NetworkMode", name);
-        if (instance.getProcess().getExtraHostsCount() > 0) {
-            String gateway = docker.request("GET", "/networks/" + name)
-                    .json()
-                    .at("/IPAM/Config/0/Gateway")
-                    .asString("");
-            extraHosts(instance, gateway)
-                    .forEach(each -> host.withArrayProperty("ExtraHosts").add(each.getKey() + ":" + each.getValue()));
-        }
+        instance.getProcess()
+                .getExtraHostsList()
+                .forEach(entry -> host.withArrayProperty("ExtraHosts").add(entry.replace('=', ':')));
     }
 
     private void createWithAnyRange(DockerConnection docker, String name) throws IOException {

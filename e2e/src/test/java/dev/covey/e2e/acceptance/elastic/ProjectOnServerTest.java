@@ -174,7 +174,7 @@ final class ProjectOnServerTest {
 
     @Test
     @Order(6)
-    void aContainerReachesAProgramOfItsWorker() {
+    void aContainerReachesAProgramOfItsWorkerOnceThatIsOpened() {
         lab.write("/root/local/compose.yaml", """
                 services:
                   app:
@@ -186,10 +186,14 @@ final class ProjectOnServerTest {
         }
         try (var _ = one.start("www", "busybox httpd -f -p 8099 -h /root/www");
                 var _ = two.start("www", "busybox httpd -f -p 8099 -h /root/www")) {
-            lab.run("local", "covey project deploy");
-            assertThat(fetch("local app", "host.docker.internal:8099")).isEqualTo("host");
+            assertThat(lab.run("local", "covey project deploy 2>&1")).contains("--guest-allow-network");
+            assertThat(fetch("local app", "host.docker.internal:8099")).isEmpty();
+            lab.run(".", "covey cluster update --guest-allow-network %s,%s".formatted(one.address(), two.address()));
+            await().atMost(BOUND)
+                    .untilAsserted(() -> assertThat(fetch("local app", "host.docker.internal:8099"))
+                            .isEqualTo("host"));
         }
-        lab.run("local", "covey project delete local --yes");
+        lab.run("local", "covey project delete local --yes && covey cluster update --guest-allow-network ''");
     }
 
     @Test
@@ -227,7 +231,7 @@ final class ProjectOnServerTest {
               hog: {image: %1$s, command: sleep 999, stop_signal: SIGKILL, mem_reservation: 16m}
             """.formatted(ApplicationLab.IMAGE));
         lab.run("greedy", "covey project deploy");
-        String database = one.run("pgrep -f '^/bin/dd if=/dev/zero bs=220M'");
+        String database = one.run("pgrep -f '^/bin/dd if./dev/zero bs.220M'");
 
         try (var _ = new SmallMemory(one)) {
             // It is the smaller process, so the kernel alone would spare it.
@@ -238,7 +242,7 @@ final class ProjectOnServerTest {
                                             "covey project exec greedy hog -- sh -c 'dd if=/dev/zero of=/dev/null bs=200M count=1; echo $?'"))
                             .endsWith("137"));
         }
-        assertThat(one.run("pgrep -f '^/bin/dd if=/dev/zero bs=220M'")).isEqualTo(database);
+        assertThat(one.run("pgrep -f '^/bin/dd if./dev/zero bs.220M'")).isEqualTo(database);
     }
 
     private String address(String instance) {

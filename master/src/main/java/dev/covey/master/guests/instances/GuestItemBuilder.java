@@ -34,6 +34,7 @@ import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.guests.storage.VolumeSpace;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.json.EnumNames;
+import dev.covey.model.net.HostLiterals;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.FilesItem;
@@ -437,7 +438,7 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                         .setUdp(port.usesUdp())
                         .setAddress(port.address())));
         addAccess(item, spec, sealedFor);
-        addProcess(item, spec.setting().process());
+        addProcess(item, spec.setting().process(), node);
         spec.updatedAt().ifPresent(at -> item.setUpdatedAtMillis(at.toEpochMilli()));
         spec.owner()
                 .flatMap(InstanceSpec.Owner::memberVersion)
@@ -472,7 +473,16 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
         }
     }
 
-    private static void addProcess(InstanceItem.Builder item, ContainerProcess process) {
+    /** Returns the address on a worker's interface, which an administrator can open to instances. */
+    private Optional<String> ownAddress(String node) {
+        return resources.get(CoreKinds.NODE, node).stream()
+                .flatMap(found -> found.spec().links().stream())
+                .map(link -> link.local().orElse(link.address()))
+                .filter(HostLiterals::isAddress)
+                .findFirst();
+    }
+
+    private void addProcess(InstanceItem.Builder item, ContainerProcess process, String node) {
         if (!process.equals(ContainerProcess.DEFAULT)) {
             item.setProcess(ProcessItem.newBuilder()
                     .addAllEntrypoint(process.entrypoint())
@@ -486,7 +496,7 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                     .setHostname(process.hostname())
                     .setStopSignal(process.stopSignal())
                     .setOpenStdin(process.openStdin())
-                    .addAllExtraHosts(process.extraHosts())
+                    .addAllExtraHosts(process.extraHostsOn(ownAddress(node)))
                     .addAllExtraGroups(process.extraGroups()));
         }
     }
