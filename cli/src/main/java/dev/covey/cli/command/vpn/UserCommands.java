@@ -69,7 +69,8 @@ public final class UserCommands {
                                         .text("URL", each.url())
                                         .text("NODES", each.nodeNames())
                                         .text("USERS", each.usersJson())
-                                        .text("LAST 7 DAYS", each.recentUsersJson()))
+                                        .text("LAST 7 DAYS", each.recentUsersJson())
+                                        .text("NOT YET FETCHED", each.waitingUsersJson()))
                                 .toList(),
                         "No user has fetched a subscription yet.");
         if (!options.output().isMachineReadable()

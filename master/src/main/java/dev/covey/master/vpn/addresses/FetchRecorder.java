@@ -101,10 +101,17 @@ public record FetchRecorder(CommandExecutor executor, BackgroundWriter writer, S
                 .filter(LastFetch::isFetched)
                 .map(last -> !page && last.isOutdatedBy(address, app, now))
                 .orElse(true);
-        if (news
-                || refusal.flatMap(reason -> UserRefusals.record(view, user, reason, now))
-                        .isPresent()) {
-            start(new Fetch(user, address, app, refusal, Optional.empty()));
+        boolean refused = refusal.flatMap(reason -> UserRefusals.record(view, user, reason, now))
+                .isPresent();
+        if ((news || refused) && address.parsed().isPresent()) {
+            writer.start(
+                    FETCH,
+                    new Fetch(
+                            user,
+                            address.node().isEmpty() ? address.on(self) : address,
+                            app,
+                            refusal,
+                            Optional.empty()));
         }
     }
 
@@ -113,21 +120,11 @@ public record FetchRecorder(CommandExecutor executor, BackgroundWriter writer, S
         StoreView view = executor.reader().local().view();
         if (FeatureLevel.isKnownToReach(view, 3) && LastFetch.of(view, user).isEmpty()) {
             var address = new FetchAddress(subscriptionUrl.replaceFirst("/[^/]*$", ""), false, "");
-            start(new Fetch(user, address, Optional.empty(), Optional.empty(), Optional.of(true)));
-        }
-    }
-
-    private void start(Fetch fetch) {
-        FetchAddress address = fetch.address();
-        if (address.parsed().isPresent()) {
-            writer.start(
-                    FETCH,
-                    new Fetch(
-                            fetch.user(),
-                            address.node().isEmpty() ? address.on(self) : address,
-                            fetch.app(),
-                            fetch.refusal(),
-                            fetch.handedOut()));
+            if (address.parsed().isPresent()) {
+                writer.writeIfActive(
+                        FETCH,
+                        new Fetch(user, address.on(self), Optional.empty(), Optional.empty(), Optional.of(true)));
+            }
         }
     }
 }

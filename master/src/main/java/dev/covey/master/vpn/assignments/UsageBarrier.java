@@ -18,10 +18,15 @@ public final class UsageBarrier {
         ledger = current;
     }
 
+    /** Runs an action once that traffic is counted. Never waits. */
+    public void then(Runnable action) {
+        ledger.accept(action);
+    }
+
     /** Blocks for a little over a second if workers serve users. */
     public void await() {
         CountDownLatch counted = new CountDownLatch(1);
-        ledger.accept(counted::countDown);
+        then(counted::countDown);
         try {
             var _ = counted.await(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {

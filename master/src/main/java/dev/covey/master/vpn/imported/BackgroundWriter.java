@@ -76,6 +76,13 @@ public final class BackgroundWriter {
         }
     }
 
+    /** Writes and waits, if this master is the active one and not too many writes are under way. */
+    public void writeIfActive(Note note, Object body) {
+        if (executor.live().leadership().leadershipState().isActive() && writes.tryAcquire()) {
+            write(note, body);
+        }
+    }
+
     private ApiResponse handle(Note note, ApiCall call) {
         return executor.finish(call, note.command().apply(call.request().json()));
     }

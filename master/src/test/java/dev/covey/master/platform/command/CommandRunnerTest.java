@@ -311,12 +311,27 @@ class CommandRunnerTest {
     }
 
     /** Offers a request to a master with these keys, and returns whether the master would apply it. */
-    private boolean wouldApply(KeySpace keys, String id) {
-        var attempt = new CommandAttempt(
+    private static CommandAttempt attempt(String id) {
+        return new CommandAttempt(
                 new CommandActor("ada", AccessRole.ADMIN),
                 new IdempotencyKey(id, new byte[0], true),
                 create("again"),
                 DataLossGuard.NONE);
+    }
+
+    @Test
+    void aRetryAfterARestoreIsToldThatItWasApplied() {
+        run("paid", label("first", "x")).join();
+        var restored = new KeySpaceView(StoreIncarnation.next(store.view().keys(), 2));
+        CommandAttempt retry = attempt("paid");
+
+        new GroupCommit(restored, cache, clock.instant(), new SeededIdGenerator(2)).offer(retry);
+
+        assertThat(problem(retry.result).code()).isEqualTo("already_applied");
+    }
+
+    private boolean wouldApply(KeySpace keys, String id) {
+        CommandAttempt attempt = attempt(id);
         GroupCommit group = new GroupCommit(new KeySpaceView(keys), cache, clock.instant(), new SeededIdGenerator(2));
         group.offer(attempt);
         return group.contains(attempt);

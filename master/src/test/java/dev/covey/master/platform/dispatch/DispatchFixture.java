@@ -1,10 +1,13 @@
 package dev.covey.master.platform.dispatch;
 
 import com.google.protobuf.ByteString;
+import dev.covey.master.cluster.ProductSet;
 import dev.covey.master.cluster.membership.NodeAddresses;
 import dev.covey.master.elastic.balancers.BalancerPorts;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.vpn.VpnPorts;
+import dev.covey.master.vpn.VpnProduct;
+import dev.covey.master.vpn.assignments.UsageBarrier;
 import dev.covey.master.vpn.inbounds.InboundAssignments;
 import dev.covey.master.wiring.AllProducts;
 import dev.covey.model.Epoch;
@@ -51,6 +54,7 @@ final class DispatchFixture {
     /** Ids of those whose secrets cannot be opened. */
     final Set<String> unopened = new HashSet<>();
 
+    final UsageBarrier usage = new UsageBarrier();
     final ResourceSeeder seed;
     AgentDispatcher dispatch;
 
@@ -81,12 +85,17 @@ final class DispatchFixture {
         Epoch epoch = store.leadershipState().epoch().orElseThrow();
         AgentDispatcher.Dependencies dependencies = new AgentDispatcher.Dependencies(
                 store, new ResourceCache(), time, telemetry, this::open, content -> new byte[] {1});
-        DispatchFeatures features = AllProducts.DEFAULT.dispatchFeatures(
-                this::open,
-                (node, _, _) -> CompletableFuture.completedStage(Renewed.newBuilder()
-                        .addChain(ByteString.copyFromUtf8(node))
-                        .build()),
-                group::contains);
+        DispatchFeatures features = new ProductSet(AllProducts.DEFAULT.products().stream()
+                        .map(each -> each instanceof VpnProduct vpn
+                                ? new VpnProduct(vpn.probe(), vpn.importer(), usage)
+                                : each)
+                        .toList())
+                .dispatchFeatures(
+                        this::open,
+                        (node, _, _) -> CompletableFuture.completedStage(Renewed.newBuilder()
+                                .addChain(ByteString.copyFromUtf8(node))
+                                .build()),
+                        group::contains);
         return new AgentDispatcher(
                 new AgentDispatcher.TermInfo(epoch, "m1"),
                 dependencies,

@@ -28,6 +28,7 @@ import dev.covey.wire.v1.UsageBatch;
 import dev.covey.wire.v1.UserBytes;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -298,6 +299,21 @@ class DispatchUsageTest {
         bench.settle();
 
         assertThat(counted(1)).isEqualTo(1000);
+    }
+
+    @Test
+    void aResetWaitsForTheTrafficThatCameBeforeIt() {
+        bench.activeUser("u", 1).seed.inbound("in", "w1", "");
+        FakeAgent agent = registered("w1");
+        List<Long> countedAtReset = new ArrayList<>();
+        agent.usage("e1", 1, 1, 100);
+
+        bench.usage.then(() -> countedAtReset.add(counted(1)));
+        bench.pass(Duration.ofSeconds(1));
+        agent.usage("e1", 2, 1, 20);
+        bench.pass(Duration.ofSeconds(1));
+
+        assertThat(countedAtReset).containsExactly(120L);
     }
 
     @Test

@@ -166,40 +166,40 @@ final class UserBillingTest {
     private String step(Ledger ledger, Random random) {
         long bytes = 1000L * random.nextInt(1, 4);
         long seconds = DAY * random.nextInt(1, 40);
-        switch (random.nextInt(9)) {
+        return switch (random.nextInt(9)) {
             case 0 -> {
                 ledger.added += bytes;
-                return "POST users/anna:add-data {'bytes': %d}".formatted(bytes);
+                yield "POST users/anna:add-data {'bytes': %d}".formatted(bytes);
             }
             case 1 -> {
                 ledger.topUp += bytes;
-                return "POST users/anna:add-data {'bytes': %d, 'once': true}".formatted(bytes);
+                yield "POST users/anna:add-data {'bytes': %d, 'once': true}".formatted(bytes);
             }
             case 2 -> {
                 ledger.topUp = 0;
-                return "POST users/anna:reset";
+                yield "POST users/anna:reset";
             }
             case 3 -> {
                 ledger.end = Math.max(ledger.end, now()) + seconds;
-                return "POST users/anna:extend {'seconds': %d}".formatted(seconds);
+                yield "POST users/anna:extend {'seconds': %d}".formatted(seconds);
             }
             case 4 -> {
                 ledger.end -= seconds;
-                return "POST users/anna:shorten {'seconds': %d}".formatted(seconds);
+                yield "POST users/anna:shorten {'seconds': %d}".formatted(seconds);
             }
             case 5 -> {
                 ledger.plan = 1 - ledger.plan;
                 ledger.override = OptionalLong.empty();
                 ledger.end = Math.max(ledger.end, now() + 30 * DAY);
-                return "PATCH users/anna {'plan': 'p%d'}".formatted(ledger.plan);
+                yield "PATCH users/anna {'plan': 'p%d'}".formatted(ledger.plan);
             }
             case 6 -> {
                 ledger.plans[ledger.plan] = bytes;
-                return "PATCH plans/p%d {'dataLimitBytes': %d}".formatted(ledger.plan, bytes);
+                yield "PATCH plans/p%d {'dataLimitBytes': %d}".formatted(ledger.plan, bytes);
             }
             case 7 -> {
                 ledger.override = OptionalLong.empty();
-                return "PATCH users/anna {'dataLimitBytes': null}";
+                yield "PATCH users/anna {'dataLimitBytes': null}";
             }
             default -> {
                 if (bytes != ledger.limit()) {
@@ -208,9 +208,9 @@ final class UserBillingTest {
                             ? OptionalLong.empty()
                             : OptionalLong.of(bytes);
                 }
-                return "PATCH users/anna {'dataLimitBytes': %d}".formatted(bytes);
+                yield "PATCH users/anna {'dataLimitBytes': %d}".formatted(bytes);
             }
-        }
+        };
     }
 
     private long now() {
