@@ -16,6 +16,7 @@ import { useList } from "~/platform/live/useList";
 import { FieldRow } from "~/platform/ui/Field";
 import { showToast, warn } from "~/platform/ui/toasts";
 import { day } from "~/platform/util/time";
+import { SHOP_APIS } from "~/cluster/notifications/shopApis";
 import { Once } from "~/cluster/settings/Once";
 
 export const { List: Webhooks, Item } = kindPages<Webhook>({
@@ -95,6 +96,14 @@ function NewWebhook({ onClose }: Closes) {
         ]}
       />
       <WebhookFields telegram={telegram} />
+      {telegram ? null : (
+        <form.Select
+          name="shopFormat"
+          label="Another panel's format"
+          hint="For a shop that expects it, which then gets only users' events."
+          choices={SHOP_APIS}
+        />
+      )}
     </FormDialog>
   );
 }

@@ -330,6 +330,8 @@ export interface Cluster {
   logo?: string;
   announcement?: string;
   subscriptionHeaders?: string[];
+  shopApi?: "none" | "marzban" | "remnawave";
+  expiryReminders?: string[];
   timeZone?: string;
   guestAllowedNetworks?: string[];
   operatorAddresses?: string[];
@@ -1148,6 +1150,7 @@ export interface CreateUserRequest {
   deviceLimit?: number | null;
   addressLimit?: number | null;
   speedLimitMbps?: number | null;
+  telegramId?: number | null;
   labels?: Record<string, string | null>;
 }
 
@@ -1175,6 +1178,7 @@ export interface CreateWebhookRequest {
   types?: string[];
   telegramChat?: string;
   telegramTopic?: number;
+  shopFormat?: "none" | "marzban" | "remnawave";
   labels?: Record<string, string | null>;
 }
 
@@ -3751,6 +3755,8 @@ export interface UpdateClusterRequest {
   logo?: string | null;
   announcement?: string | null;
   subscriptionHeaders?: string[] | null;
+  shopApi?: null | "none" | "marzban" | "remnawave";
+  expiryReminders?: string[] | null;
   timeZone?: string | null;
   guestAllowedNetworks?: string[] | null;
   operatorAddresses?: string[] | null;
@@ -3999,6 +4005,8 @@ export interface UpdateOwnClusterRequest {
   logo?: string | null;
   announcement?: string | null;
   subscriptionHeaders?: string[] | null;
+  shopApi?: null | "none" | "marzban" | "remnawave";
+  expiryReminders?: string[] | null;
   timeZone?: string | null;
   guestAllowedNetworks?: string[] | null;
   operatorAddresses?: string[] | null;
@@ -4190,6 +4198,7 @@ export interface UpdateUserRequest {
   deviceLimit?: number | null;
   addressLimit?: number | null;
   speedLimitMbps?: number | null;
+  telegramId?: number | null;
   labels?: Record<string, string | null>;
 }
 
@@ -4285,6 +4294,7 @@ export interface User {
   deviceLimit?: number;
   addressLimit?: number;
   speedLimitMbps?: number;
+  telegramId?: number;
   addedBytes: number;
   topUpBytes: number;
   usedBytes: number;
@@ -4420,6 +4430,7 @@ export interface Webhook {
   types: string[];
   telegramChat: string;
   telegramTopic: number;
+  shopFormat: "none" | "marzban" | "remnawave";
   delivery: {
     failures: number;
     error: string;
@@ -7542,6 +7553,15 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       type: "array",
       description: "Extra response headers for users' apps, each as 'Name: value'.",
     },
+    "shopApi": {
+      type: "string",
+      enum: ["none","marzban","remnawave"],
+      description: "The other panel's API that is served below /api, for shops that are written for it.",
+    },
+    "expiryReminders": {
+      type: "array",
+      description: "How long before a user expires the webhooks are told, each such as 3d or 12h.",
+    },
     "timeZone": {
       type: "string",
       description: "The time zone of users' dates and resets, such as Europe/Berlin.",
@@ -7609,6 +7629,15 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "subscriptionHeaders": {
       type: "array",
       description: "Extra response headers for users' apps, each as 'Name: value'.",
+    },
+    "shopApi": {
+      type: "string",
+      enum: ["none","marzban","remnawave"],
+      description: "The other panel's API that is served below /api, for shops that are written for it.",
+    },
+    "expiryReminders": {
+      type: "array",
+      description: "How long before a user expires the webhooks are told, each such as 3d or 12h.",
     },
     "timeZone": {
       type: "string",
@@ -7797,6 +7826,12 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       maximum: 2147483647,
       default: 0,
       description: "The id of a topic in that Telegram chat; 0 for none.",
+    },
+    "shopFormat": {
+      type: "string",
+      default: "none",
+      enum: ["none","marzban","remnawave"],
+      description: "Writes users' events as this panel does, for a shop that expects it. It then gets nothing else.",
     },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
@@ -9197,6 +9232,12 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       maximum: 10000,
       description: "The whole megabits per second that a user gets in each direction on each worker; 0 for no limit.",
     },
+    "telegramId": {
+      type: "integer",
+      minimum: 0,
+      maximum: 4503599627370496,
+      description: "The number of the user's Telegram account, by which shops find them; 0 for none.",
+    },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },
   UpdateUserRequest: {
@@ -9256,6 +9297,12 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
       minimum: 0,
       maximum: 10000,
       description: "The whole megabits per second that a user gets in each direction on each worker; 0 for no limit.",
+    },
+    "telegramId": {
+      type: "integer",
+      minimum: 0,
+      maximum: 4503599627370496,
+      description: "The number of the user's Telegram account, by which shops find them; 0 for none.",
     },
     "labels": {"type":"object","description":"Labels to set; null removes one."},
   },

@@ -1,7 +1,8 @@
 import { useState } from "react";
 import { apiPath } from "~/platform/api/paths";
 import type { Cluster } from "~/platform/api/types/cluster";
-import { LINES } from "~/platform/forms/codecs";
+import { SHOP_APIS } from "~/cluster/notifications/shopApis";
+import { LINES, RECIPIENTS } from "~/platform/forms/codecs";
 import { useEdit } from "~/platform/forms/useEdit";
 import { useEditForm, useEnclosingForm } from "~/platform/forms/useForm";
 import { useItems } from "~/platform/live/hooks";
@@ -58,6 +59,22 @@ function Form({ self }: { self: Cluster }) {
           choices={languages}
         />
         <form.Text name="announcement" label="Announcement" dir="auto" optional help />
+        <More label="Shop">
+          <form.Select
+            name="shopApi"
+            label="API for shop bots"
+            hint="Serves this panel's API below /api. The bot needs an API token."
+            choices={SHOP_APIS}
+          />
+          <form.Text
+            name="expiryReminders"
+            label="Reminders"
+            as={RECIPIENTS}
+            hint="How long before a user expires the webhooks are told."
+            placeholder="3d, 12h"
+            optional
+          />
+        </More>
         <More label="Advanced">
           <form.Area
             name="subscriptionHeaders"

@@ -7,7 +7,14 @@ import { More } from "~/platform/ui/More";
 import { GIGABYTE } from "~/platform/util/bytes";
 import { toDateField } from "~/platform/util/time";
 import { byId } from "~/platform/forms/choices";
-import { DATA_LIMIT, DAYS, DAY_SECONDS, TRIMMED, endOfDay } from "~/platform/forms/codecs";
+import {
+  COUNT_OR_NONE,
+  DATA_LIMIT,
+  DAYS,
+  DAY_SECONDS,
+  TRIMMED,
+  endOfDay,
+} from "~/platform/forms/codecs";
 import { QuickPicks } from "~/platform/forms/QuickPicks";
 import { RoutesField, TermFields } from "~/vpn/plans/TermFields";
 import { planSummary } from "~/vpn/plans/terms";
@@ -45,6 +52,7 @@ export function UserFields() {
       )}
       {fromPlan ? null : <OwnSettings />}
       {session.role === "admin" && linked === undefined ? <OwnerField /> : null}
+      <form.Text name="telegramId" label="Telegram id" as={COUNT_OR_NONE} optional />
       <form.Area name="note" label="Note" as={TRIMMED} optional rows={2} />
     </>
   );

@@ -59,6 +59,7 @@ export default itemPage<User>({
     { name: "Address limit", of: (user) => user.addressLimit },
     { name: "Speed", of: (user) => user.speedLimitMbps && `${user.speedLimitMbps} Mbit/s` },
     { name: "Reseller", of: (user) => user.ownerName },
+    { name: "Telegram id", of: (user) => user.telegramId && String(user.telegramId) },
     { name: "Note", of: (user) => user.note },
   ],
   actions: [

@@ -30,9 +30,9 @@ export function fits(user: User, filter: UserFilter): boolean {
   return filter === "online" ? user.online > 0 : user.status.state === filter;
 }
 
-/** Every word of the query must occur in the name, note, plan, owner or id. */
+/** Every word of the query must occur in the name, note, plan, owner, id or Telegram id. */
 export function matches(user: User, query: string): boolean {
-  const text = [user.name, user.note, user.planName, user.ownerName, user.id]
+  const text = [user.name, user.note, user.planName, user.ownerName, user.id, user.telegramId]
     .join(" ")
     .toLowerCase();
   return query

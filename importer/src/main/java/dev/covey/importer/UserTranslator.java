@@ -83,6 +83,9 @@ final class UserTranslator {
         return Json.object()
                 .put("enabled", user.enabled())
                 .put("note", note)
+                .put(
+                        "telegramId",
+                        user.telegramId() > UserSettings.MAX_TELEGRAM_ID ? null : positive(user.telegramId()))
                 .put("dataLimitBytes", Math.max(0, traffic.limitBytes()))
                 .put("expiresAt", text(term.expiresAt()))
                 .put("holdSeconds", positive(Math.min(term.holdSeconds(), UserSettings.MAX_SECONDS)))

@@ -71,6 +71,7 @@ final class MarzbanAccounts {
                 owner.filter(this::isReseller)
                         .map(admin -> admin.text("username"))
                         .orElse(""),
+                0,
                 traffic(row),
                 term(row),
                 devices,

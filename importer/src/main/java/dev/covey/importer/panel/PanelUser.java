@@ -14,6 +14,7 @@ import java.util.Optional;
  *
  * @param id stays the same from one import to the next; no secret
  * @param owner the name of the reseller who manages the user; empty for none
+ * @param telegramId 0 for none
  * @param secrets at least one for each inbound that the user may use
  */
 public record PanelUser(
@@ -22,6 +23,7 @@ public record PanelUser(
         boolean enabled,
         String note,
         String owner,
+        long telegramId,
         Traffic traffic,
         Term term,
         Devices devices,

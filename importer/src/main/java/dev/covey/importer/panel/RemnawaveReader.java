@@ -146,6 +146,7 @@ final class RemnawaveReader {
                 !row.text("status").equals("DISABLED"),
                 note(row, own),
                 "",
+                row.number("telegram_id"),
                 traffic(row),
                 PanelUser.Term.until(row.time("expire_at")
                         .filter(end -> end.atOffset(ZoneOffset.UTC).getYear() != YEAR_FOR_NEVER)),
@@ -159,14 +160,14 @@ final class RemnawaveReader {
     }
 
     private static String note(SourceRow row, List<ImportNote> own) {
-        String contacts = Stream.of("email", "telegram_id", "tag")
+        String contacts = Stream.of("email", "tag")
                 .filter(column -> !row.text(column).isEmpty())
                 .map(column -> "\n" + column + ": " + row.text(column))
                 .collect(Collectors.joining());
         if (contacts.isEmpty()) {
             return row.text("description");
         }
-        own.add(ImportNote.changed("The e-mail address, Telegram id and tag are added to the note."));
+        own.add(ImportNote.changed("The e-mail address and the tag are added to the note."));
         return (row.text("description") + contacts).strip();
     }
 

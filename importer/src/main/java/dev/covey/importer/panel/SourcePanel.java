@@ -83,7 +83,7 @@ public enum SourcePanel {
         return own.getFirst();
     }
 
-    private static List<ImportNote> notes(SourceDatabase database) {
+    private List<ImportNote> notes(SourceDatabase database) {
         List<ImportNote> notes = new ArrayList<>();
         if (database.isLogMissing()) {
             notes.add(
@@ -99,7 +99,11 @@ public enum SourcePanel {
             notes.add(ImportNote.dropped("User templates stay behind. Create plans instead."));
         }
         notes.add(ImportNote.dropped(
-                "Administrators' passwords, traffic history, bots and subscription templates stay behind."));
+                "Administrators' passwords, traffic history, built-in bots and subscription templates stay behind."));
+        if (this == MARZBAN || this == REMNAWAVE) {
+            notes.add(ImportNote.changed(
+                    "To keep your shop's bot, serve it this panel's API: covey cluster update --shop-api " + word));
+        }
         return notes;
     }
 }

@@ -92,14 +92,16 @@ final class XuiClient {
         return entry.path("comment").asString("");
     }
 
-    Stream<String> contacts() {
-        return Stream.concat(
-                Stream.of(field("tgId")).filter(id -> id != 0).map(id -> "telegram_id: " + id),
-                clientRow
-                        .map(row -> row.text("group_name"))
-                        .filter(group -> !group.isEmpty())
-                        .map(group -> "group: " + group)
-                        .stream());
+    long telegramId() {
+        return field("tgId");
+    }
+
+    Stream<String> group() {
+        return clientRow
+                .map(row -> row.text("group_name"))
+                .filter(group -> !group.isEmpty())
+                .map(group -> "group: " + group)
+                .stream();
     }
 
     PanelUser.Traffic traffic() {

@@ -38,7 +38,7 @@ final class XuiPerson {
                 || term.expiresAt().filter(end -> !end.isAfter(now)).isPresent();
         String note = Stream.concat(
                         clients.stream().map(XuiClient::comment),
-                        clients.stream().flatMap(XuiClient::contacts))
+                        clients.stream().flatMap(XuiClient::group))
                 .filter(line -> !line.isEmpty())
                 .distinct()
                 .collect(Collectors.joining("\n"));
@@ -55,6 +55,7 @@ final class XuiPerson {
                 !working.isEmpty() || ranOut,
                 note,
                 "",
+                clients.stream().mapToLong(XuiClient::telegramId).max().orElse(0),
                 traffic,
                 term,
                 devices,
@@ -115,8 +116,8 @@ final class XuiPerson {
             notes.add(ImportNote.dropped(
                     "One of the clients is used up, expired or switched off. Its server line stays refused."));
         }
-        if (clients.stream().flatMap(XuiClient::contacts).findAny().isPresent()) {
-            notes.add(ImportNote.changed("The Telegram id and the group are added to the note."));
+        if (clients.stream().flatMap(XuiClient::group).findAny().isPresent()) {
+            notes.add(ImportNote.changed("The group is added to the note."));
         }
         clients.forEach(client -> notes.addAll(client.notes));
         return notes.stream().distinct().toList();

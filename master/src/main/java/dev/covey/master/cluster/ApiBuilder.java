@@ -21,6 +21,7 @@ import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
@@ -31,10 +32,12 @@ import dev.covey.runtime.ids.IdGenerator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Collects a master's endpoints and listeners, and holds the components that they share. For one thread. */
 public final class ApiBuilder {
@@ -54,6 +57,7 @@ public final class ApiBuilder {
     private final ConsoleAccess access;
     private final List<ApiEndpoint> endpoints = new ArrayList<>();
     private final List<Function<ApiRequest, Optional<ApiResponse>>> publicPages = new ArrayList<>();
+    private final List<ForeignApi> foreign = new ArrayList<>();
     private final TrashEndpoints trash = new TrashEndpoints();
     private final List<Function<ApiService.PublicListen, ApiService>> services = new ArrayList<>();
     private final List<Runnable> everyMinute = new ArrayList<>();
@@ -102,6 +106,11 @@ public final class ApiBuilder {
     /** Adds endpoints. */
     public void add(List<ApiEndpoint> more) {
         endpoints.addAll(more);
+    }
+
+    /** Serves another program's API. */
+    public void add(ForeignApi other) {
+        foreign.add(other);
     }
 
     /** Adds an endpoint. */
@@ -173,13 +182,29 @@ public final class ApiBuilder {
 
     /** Returns the handler of all endpoints, the console and the documentation. */
     public ApiRouter router() {
+        var console = new ConsoleAssetHandler("/console/");
+        Function<ApiRequest, ApiResponse> noPages = _ -> {
+            throw HttpErrors.noSuchPath();
+        };
+        Map<String, Function<ApiRequest, ApiResponse>> folders = foreign.stream()
+                .collect(Collectors.toMap(ForeignApi::folder, other -> other.handler(own -> router(own, noPages))));
+        return router(
+                endpoints,
+                request -> request.target().segments().stream()
+                        .findFirst()
+                        .map(folders::get)
+                        .orElse(console)
+                        .apply(request));
+    }
+
+    private ApiRouter router(List<ApiEndpoint> served, Function<ApiRequest, ApiResponse> pages) {
         var delegates = new ApiRouter.Delegates(
                 live.leadership(),
                 forwarder,
                 linkedClusters.forwarder(),
-                new ConsoleAssetHandler("/console/"),
+                pages,
                 new DocumentationSite(dependencies.machine().documentation()));
-        return new ApiRouter(endpoints(), authenticator, reader, delegates, ids());
+        return new ApiRouter(served.stream().map(guard).toList(), authenticator, reader, delegates, ids());
     }
 
     /** Answers a request if it is for a public page. */

@@ -113,7 +113,12 @@ final class ClusterCore implements Product {
         term.handle(OperationEffect.class, context.jobs().effector(threads, store));
         term.handle(MailEffect.class, new EmailSender(unsealer, threads, MAILED_WITHIN).effector(store));
         term.handle(
-                WebhookEffect.class, new WebhookSender(unsealer, context.time().clock()).effector(threads, store));
+                WebhookEffect.class,
+                new WebhookSender(
+                                unsealer,
+                                context.time().clock(),
+                                context.products().ask(Product::shopMessages))
+                        .effector(threads, store));
         term.handle(SyslogEffect.class, new SyslogSender(threads).effector(store));
         term.handle(
                 HoldVirtualIpEffect.class,

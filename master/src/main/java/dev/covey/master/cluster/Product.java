@@ -4,6 +4,7 @@ import dev.covey.master.cluster.addresses.ServiceNames;
 import dev.covey.master.cluster.backups.DataBackup;
 import dev.covey.master.cluster.firewall.rules.FirewallSource;
 import dev.covey.master.cluster.monitoring.MetricsSource;
+import dev.covey.master.cluster.notifications.ShopMessages;
 import dev.covey.master.cluster.watch.WatchRule;
 import dev.covey.master.cluster.workloads.ProductWorkloads;
 import dev.covey.master.platform.command.DataLossRule;
@@ -72,6 +73,11 @@ public interface Product {
 
     /** Returns the rule that keeps its views current in watch streams. */
     default Optional<WatchRule> watchRule() {
+        return Optional.empty();
+    }
+
+    /** Returns its messages for the webhooks that have another panel's format. */
+    default Optional<ShopMessages> shopMessages() {
         return Optional.empty();
     }
 

@@ -8,12 +8,14 @@ import dev.covey.master.cluster.Product;
 import dev.covey.master.cluster.TermBuilder;
 import dev.covey.master.cluster.firewall.rules.FirewallSource;
 import dev.covey.master.cluster.monitoring.MetricsSource;
+import dev.covey.master.cluster.notifications.ShopMessages;
 import dev.covey.master.cluster.watch.WatchRule;
 import dev.covey.master.cluster.workloads.ProductWorkloads;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.health.HealthRule;
+import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.operations.OperationScheduler;
@@ -60,6 +62,9 @@ import dev.covey.master.vpn.routes.RouteFallbacks;
 import dev.covey.master.vpn.routes.RouteKind;
 import dev.covey.master.vpn.routes.RoutesController;
 import dev.covey.master.vpn.routes.TopologyEndpoint;
+import dev.covey.master.vpn.shops.ShopCalls;
+import dev.covey.master.vpn.shops.ShopGateway;
+import dev.covey.master.vpn.shops.ShopWebhooks;
 import dev.covey.master.vpn.split.SplitListController;
 import dev.covey.master.vpn.split.SplitListDownload;
 import dev.covey.master.vpn.split.SplitListHealthRule;
@@ -78,6 +83,8 @@ import dev.covey.master.vpn.users.PlanKind;
 import dev.covey.master.vpn.users.UserKind;
 import dev.covey.master.vpn.users.UserLinkEndpoints;
 import dev.covey.master.vpn.users.UserRestorer;
+import dev.covey.model.vpn.UserSpec;
+import dev.covey.model.vpn.UserStatus;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
@@ -120,7 +127,8 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer, Usag
         api.add(new RouteFallbacks(InboundKind.withoutProbe(seals), probe).addTo(RouteKind.declare()));
         api.add(new ExitKind(seals).declare());
         api.add(PlanKind.declare());
-        api.add(ImportedUserWrites.addTo(UserKind.declare(seals).before("reset", usage::await), seals));
+        var users = ImportedUserWrites.addTo(UserKind.declare(seals).before("reset", usage::await), seals);
+        api.add(users);
         api.add(new PanelKind(seals).declare());
         api.trash().add(new UserRestorer());
 
@@ -133,10 +141,10 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer, Usag
         api.everyMinute(new TrafficCompactor(api.dependencies().state().store()));
         api.add(new DeviceEndpoints(executor).endpoints());
         api.add(new ImportUploadEndpoints(executor, importer).endpoints());
-        addSubscriptions(api);
+        addSubscriptions(api, users);
     }
 
-    private static void addSubscriptions(ApiBuilder api) {
+    private static void addSubscriptions(ApiBuilder api, ResourceKind<UserSpec, UserStatus> users) {
         ApiDependencies.Machine machine = api.dependencies().machine();
         ApiDependencies.State state = api.dependencies().state();
         var devices = new DeviceRegistry(api.executor(), api.forwarder(), machine.tasks(), machine.time(), api.ids());
@@ -159,6 +167,7 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer, Usag
         api.add(new UserLinkEndpoints(api.executor(), subscriptions, fetches, machine.time()).endpoints());
         api.add(List.of(
                 devices.endpoint(), linkUses.endpoint(), fetches.endpoint(), AddressUsers.endpoint(api.executor())));
+        api.add(new ShopGateway(new ShopCalls(api.executor(), users, subscriptions, fetches)));
         api.add(new SubscriptionEndpoint(subscriptions).endpoints());
         api.add(new SubscriptionRelayEndpoints(api.reader(), subscriptions).endpoints());
 
@@ -259,6 +268,11 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer, Usag
     @Override
     public Optional<WatchRule> watchRule() {
         return Optional.of(new VpnWatchRule());
+    }
+
+    @Override
+    public Optional<ShopMessages> shopMessages() {
+        return Optional.of(new ShopWebhooks());
     }
 
     @Override

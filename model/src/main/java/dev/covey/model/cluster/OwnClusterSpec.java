@@ -5,6 +5,7 @@ import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceLookup;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.claims.Claim;
 import dev.covey.model.claims.ClaimUse;
 import dev.covey.model.claims.Claimant;
@@ -38,6 +39,7 @@ import java.util.stream.Stream;
  * @param failover leases and planned absences, if that was changed; see {@link #failoverSettings}
  * @param operatorAddresses the ranges in which operators may choose floating addresses and networks, if there are any
  * @param branding the seller's additions to subscriptions, if there are any; see {@link #brandingSettings}
+ * @param shop the API for shops and the reminders, if they were changed; see {@link #shopSettings}
  */
 @Copyable
 public record OwnClusterSpec(
@@ -57,7 +59,8 @@ public record OwnClusterSpec(
         Optional<String> timeZone,
         Optional<FailoverSettings> failover,
         Optional<List<String>> operatorAddresses,
-        Optional<BrandingSettings> branding)
+        Optional<BrandingSettings> branding,
+        @SinceLevel(3) Optional<ShopSettings> shop)
         implements ClusterSpec, Claimant, OwnClusterSpecBuilder.With {
 
     /** Outlasts the pauses of a busy machine. A crashed leader is replaced without this wait. */
@@ -92,6 +95,7 @@ public record OwnClusterSpec(
                 profileTitle,
                 "",
                 List.of(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -145,6 +149,16 @@ public record OwnClusterSpec(
     /** Returns the seller's additions to subscriptions. */
     public BrandingSettings brandingSettings() {
         return branding.orElse(BrandingSettings.NONE);
+    }
+
+    /** Returns a copy with other settings for shops. */
+    public OwnClusterSpec withShop(ShopSettings other) {
+        return withShop(Optional.of(other).filter(settings -> !settings.equals(ShopSettings.DEFAULT)));
+    }
+
+    /** Returns the API for shops, and the reminders. */
+    public ShopSettings shopSettings() {
+        return shop.orElse(ShopSettings.DEFAULT);
     }
 
     /** Returns the time zone of users' dates and resets. */

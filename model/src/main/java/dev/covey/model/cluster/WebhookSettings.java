@@ -3,6 +3,7 @@ package dev.covey.model.cluster;
 import dev.covey.model.Destination;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.ValueFormat;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param types The only types of message that it receives, such as node_lost or audit.user.*. Empty for all.
  * @param telegramChat The Telegram chat to which a bot sends the messages: its numeric id, or a public @name.
  * @param telegramTopic The id of a topic in that Telegram chat; 0 for none.
+ * @param shopFormat Writes users' events as this panel does, for a shop that expects it. It then gets nothing else.
  */
 public record WebhookSettings(
         @Setting(writeOnly = true, label = "URL") @Destination
@@ -39,8 +41,17 @@ public record WebhookSettings(
         @Setting(byDefault = "\"\"", label = "CHAT") String telegramChat,
 
         @Setting(byDefault = "0", min = 0, max = Integer.MAX_VALUE, label = "ID")
-        int telegramTopic) {
+        int telegramTopic,
+
+        @SinceLevel(3) @Setting(byDefault = "\"none\"", fixed = true)
+        ShopSettings.ShopApi shopFormat) {
     public WebhookSettings {
+        if (shopFormat != ShopSettings.ShopApi.NONE) {
+            FieldChecks.require(telegramChat.isEmpty(), "shopFormat", "is not for a Telegram chat.");
+            events = false;
+            audit = false;
+            users = true;
+        }
         types = List.copyOf(types);
         FieldChecks.maxCount("types", types.size(), 64);
         types.forEach(type -> FieldChecks.that(
@@ -78,7 +89,16 @@ public record WebhookSettings(
     /** Returns a copy without the URL and the secret. */
     public WebhookSettings withoutTarget() {
         return new WebhookSettings(
-                Optional.empty(), Optional.empty(), events, severity, audit, users, types, telegramChat, telegramTopic);
+                Optional.empty(),
+                Optional.empty(),
+                events,
+                severity,
+                audit,
+                users,
+                types,
+                telegramChat,
+                telegramTopic,
+                shopFormat);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.covey.model.vpn;
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.ValueFormat;
 import dev.covey.model.cluster.access.AdminSpec;
 import dev.covey.model.cluster.access.ResetSchedule;
@@ -30,6 +31,7 @@ import java.util.Optional;
  * @param addressLimit From how many addresses a user may connect at once; 0 for any number.
  * @param speedLimitMbps The whole megabits per second that a user gets in each direction on each worker; 0 for no
  *     limit.
+ * @param telegramId The number of the user's Telegram account, by which shops find them; 0 for none.
  */
 @Copyable
 public record UserSettings(
@@ -65,7 +67,10 @@ public record UserSettings(
         Optional<Integer> addressLimit,
 
         @Setting(min = 0, max = UserSettings.MAX_MBPS, option = "--speed-limit", label = "MBPS")
-        Optional<Integer> speedLimitMbps)
+        Optional<Integer> speedLimitMbps,
+
+        @SinceLevel(3) @Setting(min = 0, max = UserSettings.MAX_TELEGRAM_ID, label = "ID")
+        Optional<Long> telegramId)
         implements UserSettingsBuilder.With {
 
     /** The longest duration of an account: 100 years. */
@@ -75,6 +80,9 @@ public record UserSettings(
 
     /** The highest speed limit, in megabits per second. */
     public static final int MAX_MBPS = 10_000;
+
+    /** Telegram's ids have at most 52 bits. */
+    public static final long MAX_TELEGRAM_ID = 1L << 52;
 
     public UserSettings {
         FieldChecks.range("dataLimitBytes", dataLimitBytes, 0, Long.MAX_VALUE);
@@ -87,6 +95,7 @@ public record UserSettings(
         reset = ResetSchedule.checked("reset", reset);
         deviceLimit = FieldChecks.positiveOrNone("deviceLimit", deviceLimit, MAX_DEVICES);
         speedLimitMbps = FieldChecks.positiveOrNone("speedLimitMbps", speedLimitMbps, UserSettings.MAX_MBPS);
+        telegramId = FieldChecks.positiveOrNone("telegramId", telegramId, MAX_TELEGRAM_ID);
         addressLimit = FieldChecks.positiveOrNone("addressLimit", addressLimit, MAX_DEVICES);
     }
 
@@ -99,6 +108,7 @@ public record UserSettings(
                 expiresAt,
                 routes,
                 note,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

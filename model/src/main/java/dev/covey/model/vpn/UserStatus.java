@@ -4,6 +4,7 @@ import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.OpenEnum;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceStatus;
+import dev.covey.model.SinceLevel;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param nextResetAt when the usage returns to zero; in the past while that waits for a disabled or expired user
  * @param unusedAtBytes the lifetime traffic that a first use exceeds; present while a hold or the webhook waits for it
  * @param announcedExpiry the expiry date whose approach was sent to the webhook
+ * @param announcedHours how many hours before that date the last reminder was due; absent for 72
  * @param announcedLimit the data limit in bytes whose approach was sent to the webhook
  */
 @OmitsAbsentFields
@@ -23,12 +25,13 @@ public record UserStatus(
         Optional<Instant> nextResetAt,
         Optional<Long> unusedAtBytes,
         Optional<Instant> announcedExpiry,
+        @SinceLevel(3) Optional<Long> announcedHours,
         Optional<Long> announcedLimit)
         implements ResourceStatus {
 
     /** Creates a status that waits for nothing. */
     public UserStatus(State state, Instant since) {
-        this(state, since, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        this(state, since, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** Returns a user's state. Most users never have another than active, so that needs no stored status. */

@@ -268,6 +268,7 @@ public final class ScriptCommandParser {
                 LabelPatch.UNCHANGED,
                 ExposureChange.NONE,
                 failover,
+                UnaryOperator.identity(),
                 UnaryOperator.identity());
     }
 

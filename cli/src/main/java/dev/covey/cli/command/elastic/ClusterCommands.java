@@ -16,6 +16,7 @@ import dev.covey.cli.command.cluster.ClusterDeleteCommand;
 import dev.covey.cli.command.cluster.ClusterLinkOptions;
 import dev.covey.cli.command.cluster.ExposureOptions;
 import dev.covey.cli.command.cluster.FailoverOptions;
+import dev.covey.cli.command.cluster.ShopOptions;
 import dev.covey.cli.command.cluster.SshTargetOptions;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
@@ -326,6 +327,7 @@ public final class ClusterCommands {
             @Mixin ElasticOptions.OfCluster elastic,
             @Mixin ExposureOptions exposure,
             @Mixin BrandingOptions branding,
+            @Mixin ShopOptions shop,
             @Mixin FailoverOptions failover,
             @Mixin ConfirmOption confirm,
             @Parameters(
@@ -372,6 +374,7 @@ public final class ClusterCommands {
                 .operatorAddresses(ApiRequests.withoutEmpty(operatorAddresses));
         exposure.addTo(body);
         branding.addTo(body);
+        shop.addTo(body);
         failover.addTo(body);
         ElasticClient target = cluster == null
                 ? new ElasticClient(options, "cluster", "", ApiRequests.cluster())

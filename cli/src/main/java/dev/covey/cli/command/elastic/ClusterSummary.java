@@ -66,6 +66,8 @@ public final class ClusterSummary {
                 Column.of("Default language", "defaultLanguage"),
                 Column.of("Announcement", "announcement"),
                 Column.of("Custom headers", "subscriptionHeaders"),
+                Column.of("Shop API", "shopApi"),
+                Column.of("Expiry reminders", "expiryReminders"),
                 Column.of("Subscription URLs", "subscriptionUrls"),
                 Column.of("Subscription port", "subscriptionPort"),
                 Column.of("Console networks", "consoleNetworks"),

@@ -22,6 +22,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.ValueFormat;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.EventSpec;
+import dev.covey.model.cluster.ShopSettings;
 import dev.covey.model.cluster.WebhookSettings;
 import dev.covey.model.cluster.WebhookSpec;
 import dev.covey.runtime.resource.Resources;
@@ -46,6 +47,7 @@ public record WebhookKind(StoreSealer seals) {
                         Column.of("Host", "host"),
                         Column.of("Telegram chat", "telegramChat").detail(),
                         Column.text("Receives", "[{events:events/} from {severity}][ {audit:audit/}][ {users:users/}]"),
+                        Column.of("Shop format", "shopFormat").detail(),
                         Column.of("Types", "types").orElse("all").detail(),
                         Column.of("Delivered", "delivery.deliveredAt", ValueFormat.DATE),
                         Column.of("Failures", "delivery.failures"),
@@ -121,6 +123,12 @@ public record WebhookKind(StoreSealer seals) {
                 "cannot be added to a webhook or removed from it. Create another webhook.");
         WebhookTarget next = target(
                 given, given.url().orElse(old.url().toString()), given.secret().orElse(old.secret()));
+        FieldChecks.require(
+                given.shopFormat() != ShopSettings.ShopApi.MARZBAN
+                        || next.url().equals(old.url())
+                        || given.secret().isPresent(),
+                "secret",
+                "is required again when the URL changes, because Marzban's format sends it along.");
         // Unlike a signing secret, a token is sent to the URL, so a new URL would reveal the stored token.
         FieldChecks.require(
                 !old.isBot() || next.url().equals(old.url()) || given.secret().isPresent(),

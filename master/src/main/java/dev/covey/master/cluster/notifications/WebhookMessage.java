@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.notifications;
 
+import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.StoredAt;
@@ -20,7 +21,11 @@ import tools.jackson.databind.node.ObjectNode;
 @StoredAt(WebhookOutbox.PREFIX)
 public record WebhookMessage(String id, Instant at, EventSpec event, Optional<Account> user) {
 
-    /** What a shop or a bot needs to know about a user. */
+    /**
+     * What a shop or a bot needs to know about a user.
+     *
+     * @param reminderHours how long before the expiry the last reminder was due
+     */
     public record Account(
             String id,
             String name,
@@ -28,7 +33,9 @@ public record WebhookMessage(String id, Instant at, EventSpec event, Optional<Ac
             long dataLimitBytes,
             Optional<Instant> expiresAt,
             Optional<String> planName,
-            Optional<String> ownerName) {}
+            Optional<String> ownerName,
+            @OmittedIfEmpty Optional<Long> telegramId,
+            @OmittedIfEmpty Optional<Long> reminderHours) {}
 
     /** Creates a message that is about no user. */
     public WebhookMessage(String id, Instant at, EventSpec event) {

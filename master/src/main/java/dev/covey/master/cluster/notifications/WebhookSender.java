@@ -10,18 +10,28 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.ShopSettings;
 import dev.covey.model.cluster.WebhookSpec;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EffectExecutor;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /** Sends signed messages to webhooks, or text to their Telegram chats. Safe for use by many threads. */
-public record WebhookSender(SecretUnsealer unsealer, InstantSource time) {
+public record WebhookSender(SecretUnsealer unsealer, InstantSource time, List<ShopMessages> shops) {
 
     static final Duration LONGEST = Duration.ofSeconds(15);
+
+    /** Creates a sender that has no messages for shops. */
+    public WebhookSender(SecretUnsealer unsealer, InstantSource time) {
+        this(unsealer, time, List.of());
+    }
 
     /** Returns the executor for {@link WebhookEffect}s. A message may be sent again after a failover. */
     public EffectExecutor effector(Executor threads, Store store) {
@@ -46,20 +56,41 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time) {
         if (target.isBot()) {
             return new TelegramSender(target, webhook.spec().settings()).send(cluster, message.event());
         }
-        byte[] body = message.body(cluster);
-        long seconds = time.instant().getEpochSecond();
-        // It follows no redirect: a signed message goes only to the configured URL.
-        var request = new OutboundRequest("POST", target.url(), OutboundPolicy.ADMINISTRATOR)
-                .header("Content-Type", "application/json")
-                .header("webhook-id", message.id())
-                .header("webhook-timestamp", String.valueOf(seconds))
-                .header("webhook-signature", target.sign(message.id(), seconds, body))
-                .body(body);
+        ShopSettings.ShopApi format = webhook.spec().settings().shopFormat();
+        Optional<byte[]> body =
+                format == ShopSettings.ShopApi.NONE || message.user().isEmpty()
+                        ? Optional.of(message.body(cluster))
+                        : shops.stream()
+                                .flatMap(shop -> shop.body(format, message, resources).stream())
+                                .findFirst()
+                                .map(Json::bytes);
+        if (body.isEmpty()) {
+            return "nothing to send";
+        }
+        OutboundRequest request = signed(target, format, message.id(), body.get());
         int status = status(target.host(), request);
         if (status / 100 != 2) {
             throw failed(target.host(), "it answered with HTTP status " + status);
         }
         return "HTTP status " + status;
+    }
+
+    /** It follows no redirect: a signed message goes only to the configured URL. */
+    private OutboundRequest signed(WebhookTarget target, ShopSettings.ShopApi format, String id, byte[] body) {
+        Instant now = time.instant();
+        var request = new OutboundRequest("POST", target.url(), OutboundPolicy.ADMINISTRATOR)
+                .header("Content-Type", "application/json")
+                .header("webhook-id", id)
+                .header("webhook-timestamp", String.valueOf(now.getEpochSecond()))
+                .header("webhook-signature", target.sign(id, now.getEpochSecond(), body))
+                .body(body);
+        return switch (format) {
+            case NONE -> request;
+            case MARZBAN -> request.header("X-Webhook-Secret", target.secret());
+            case REMNAWAVE ->
+                request.header("X-Remnawave-Signature", target.signAsRemnawave(body))
+                        .header("X-Remnawave-Timestamp", now.toString());
+        };
     }
 
     /** Like {@link #send}, but a busy receiver is a failure, so that API clients do not take the cluster to be busy. */

@@ -15,6 +15,7 @@ import dev.covey.model.cluster.ClusterStatus;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.FailoverSettings;
 import dev.covey.model.cluster.OwnClusterSpec;
+import dev.covey.model.cluster.ShopSettings;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,8 @@ public record ChangeCluster(
         LabelPatch labels,
         ExposureChange exposure,
         UnaryOperator<FailoverSettings> failover,
-        UnaryOperator<BrandingSettings> branding)
+        UnaryOperator<BrandingSettings> branding,
+        UnaryOperator<ShopSettings> shop)
         implements Command {
 
     private static final Map<String, Function<OwnClusterSpec, Object>> SETTINGS = Map.ofEntries(
@@ -54,6 +56,8 @@ public record ChangeCluster(
             Map.entry("logo", own -> own.brandingSettings().logo()),
             Map.entry("announcement", own -> own.brandingSettings().announcement()),
             Map.entry("subscriptionHeaders", own -> own.brandingSettings().subscriptionHeaders()),
+            Map.entry("shopApi", own -> own.shopSettings().api()),
+            Map.entry("expiryReminders", own -> own.shopSettings().reminders()),
             Map.entry("timeZone", OwnClusterSpec::zone),
             Map.entry("guestAllowedNetworks", OwnClusterSpec::guestAllowedNetworks),
             Map.entry("operatorAddresses", OwnClusterSpec::operatorAddresses),
@@ -93,6 +97,7 @@ public record ChangeCluster(
                         .withOperatorAddresses(operatorAddresses.or(own::operatorAddresses))
                         .withTimeZone(timeZone.or(own::timeZone))
                         .withBranding(branding.apply(own.brandingSettings()))
+                        .withShop(shop.apply(own.shopSettings()))
                         .withFailover(failover.apply(own.failoverSettings()))
                         .withExposure(exposure.applyTo(own.exposureSettings(), context.resources()));
             default -> was;

@@ -25,6 +25,7 @@ import dev.covey.model.catalog.KindCatalog;
 import dev.covey.model.cluster.BrandingSettings;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.FailoverSettings;
+import dev.covey.model.cluster.ShopSettings;
 import dev.covey.model.cluster.access.ResellerVisible;
 import dev.covey.model.cluster.access.TokenScope;
 import java.util.Arrays;
@@ -129,7 +130,8 @@ public final class ClusterEndpoints {
                         ExposureChange.addressesOf(call, executor.reader().local()),
                         sources),
                 body::applyTo,
-                body::applyToBranding);
+                body::applyToBranding,
+                body::applyToShop);
         return executor.change(call, change);
     }
 
@@ -159,6 +161,8 @@ public final class ClusterEndpoints {
      *     empty for none.
      * @param announcement Up to 200 characters that the subscription page and apps such as Happ show; empty for none.
      * @param subscriptionHeaders Extra response headers for users' apps, each as 'Name: value'.
+     * @param shopApi The other panel's API that is served below /api, for shops that are written for it.
+     * @param expiryReminders How long before a user expires the webhooks are told, each such as 3d or 12h.
      * @param timeZone The time zone of users' dates and resets, such as Europe/Berlin.
      * @param guestAllowedNetworks Private address ranges (CIDR) that every instance can reach.
      * @param operatorAddresses The ranges (CIDR) in which operators may choose floating addresses and ranges of
@@ -188,6 +192,8 @@ public final class ClusterEndpoints {
             Optional<String> logo,
             Optional<String> announcement,
             Optional<List<String>> subscriptionHeaders,
+            Optional<ShopSettings.ShopApi> shopApi,
+            Optional<List<String>> expiryReminders,
             Optional<String> timeZone,
             Optional<List<String>> guestAllowedNetworks,
             Optional<List<String>> operatorAddresses,
@@ -208,6 +214,10 @@ public final class ClusterEndpoints {
                     logo.orElse(old.logo()),
                     announcement.orElse(old.announcement()),
                     subscriptionHeaders.orElse(old.subscriptionHeaders()));
+        }
+
+        ShopSettings applyToShop(ShopSettings old) {
+            return new ShopSettings(shopApi.orElse(old.api()), expiryReminders.orElse(old.reminders()));
         }
 
         FailoverSettings applyTo(FailoverSettings old) {

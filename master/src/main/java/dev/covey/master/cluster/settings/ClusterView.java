@@ -25,6 +25,7 @@ import dev.covey.model.cluster.ExposureSettings;
 import dev.covey.model.cluster.FailoverSettings;
 import dev.covey.model.cluster.OwnClusterSpec;
 import dev.covey.model.cluster.RemoteCluster;
+import dev.covey.model.cluster.ShopSettings;
 import dev.covey.model.language.MessageCatalog;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.keyspace.Bytes;
@@ -44,6 +45,8 @@ import java.util.Optional;
  *     for none.
  * @param announcement Up to 200 characters that the subscription page and apps such as Happ show; empty for none.
  * @param subscriptionHeaders Extra response headers for users' apps, each as 'Name: value'.
+ * @param shopApi The other panel's API that is served below /api, for shops that are written for it.
+ * @param expiryReminders How long before a user expires the webhooks are told, each such as 3d or 12h.
  * @param timeZone The time zone of users' dates and resets, such as Europe/Berlin.
  * @param guestAllowedNetworks Private address ranges (CIDR) that every instance can reach.
  * @param operatorAddresses The ranges (CIDR) in which operators may choose floating addresses and ranges of networks.
@@ -73,6 +76,8 @@ public record ClusterView(
         @OmittedIfEmpty Optional<String> logo,
         @OmittedIfEmpty Optional<String> announcement,
         @OmittedIfEmpty Optional<List<String>> subscriptionHeaders,
+        @OmittedIfEmpty Optional<ShopSettings.ShopApi> shopApi,
+        @OmittedIfEmpty Optional<List<String>> expiryReminders,
         @OmittedIfEmpty Optional<String> timeZone,
         @OmittedIfEmpty Optional<List<String>> guestAllowedNetworks,
         @OmittedIfEmpty Optional<List<String>> operatorAddresses,
@@ -175,6 +180,8 @@ public record ClusterView(
                 branding.map(BrandingSettings::logo),
                 branding.map(BrandingSettings::announcement),
                 branding.map(BrandingSettings::subscriptionHeaders),
+                Optional.of(settings.shopSettings().api()).filter(_ -> self),
+                Optional.of(settings.shopSettings().reminders()).filter(_ -> self),
                 Optional.of(settings.zone().getId()).filter(_ -> self),
                 Optional.of(settings.guestAllowedNetworks().orElse(List.of())).filter(_ -> self),
                 Optional.of(settings.operatorAddresses().orElse(List.of())).filter(_ -> self),

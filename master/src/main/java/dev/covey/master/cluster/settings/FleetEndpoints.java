@@ -138,6 +138,7 @@ public final class FleetEndpoints {
                 LabelPatch.ofUpdate(call.request().json(), body.labels()),
                 ExposureChange.NONE,
                 UnaryOperator.identity(),
+                UnaryOperator.identity(),
                 UnaryOperator.identity());
         return executor.change(call, change);
     }

@@ -259,8 +259,8 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
         return new ProblemException(new Problem.Unauthenticated("The request has no valid token or session. Log in."));
     }
 
-    /** A subscription's path holds its secret. */
+    /** A subscription's path holds its secret, and so does a shop's search for it. */
     private static String safe(String path) {
-        return path.startsWith("/sub/") ? "/sub/…" : path;
+        return path.replaceFirst("^(/sub/|/api/.*by-short-uuid/).*", "$1…");
     }
 }

@@ -2,6 +2,7 @@ package dev.covey.master.platform.http;
 
 import dev.covey.model.json.Json;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.Optional;
@@ -57,6 +58,12 @@ public final class ApiRequest {
         this.body = body;
         this.peer = peer;
         this.onAuthenticated = onAuthenticated;
+    }
+
+    /** Returns a request of the same client without a body, which stands in for this one. */
+    public ApiRequest redirected(RequestMethod newMethod, RequestTarget newTarget, RequestHeaders newHeaders) {
+        return new ApiRequest(
+                newMethod, newTarget, newHeaders, InputStream::nullInputStream, peer, this::markAuthenticated);
     }
 
     /** Lifts the limits for anonymous clients from this request and its connection. */

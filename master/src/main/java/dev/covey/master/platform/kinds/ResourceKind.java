@@ -297,7 +297,8 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
         return this;
     }
 
-    void prepare(String verb, ApiCall call) {
+    /** Runs the step that comes before a write. */
+    public void prepare(String verb, ApiCall call) {
         if (!call.isDryRun()) {
             preparations.getOrDefault(verb, () -> {}).run();
         }

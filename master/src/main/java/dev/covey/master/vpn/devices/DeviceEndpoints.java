@@ -7,6 +7,7 @@ import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.http.ApiResponse;
@@ -71,11 +72,16 @@ public record DeviceEndpoints(CommandExecutor executor) {
     }
 
     private ApiResponse forget(ApiCall call) {
-        return executor.finish(call, new KindCommand(VpnKinds.USER, "forget-device", context -> {
+        return executor.finish(call, forget(call.variable("user"), call.variable("device")));
+    }
+
+    /** Returns the command that forgets one of a user's devices. */
+    public static Command forget(String idOrName, String deviceId) {
+        return new KindCommand(VpnKinds.USER, "forget-device", context -> {
             StoreView view = context.resources().view();
-            Resource<UserSpec, UserStatus> user = context.resources().find(VpnKinds.USER, call.variable("user"));
+            Resource<UserSpec, UserStatus> user = context.actor().find(context.resources(), VpnKinds.USER, idOrName);
             UserDevices all = UserDevices.of(view, user.id());
-            UserDevices.KnownDevice device = all.find(call.variable("device"))
+            UserDevices.KnownDevice device = all.find(deviceId)
                     .orElseThrow(() -> CommandPreconditions.conflict(
                             "unknown_device",
                             "User '%s' has no device with this id. List their devices again.".formatted(user.name())));
@@ -85,6 +91,6 @@ public record DeviceEndpoints(CommandExecutor executor) {
                     builder,
                     user.key(),
                     "device %s of %s".formatted(device.info().id(), user.name()));
-        }));
+        });
     }
 }

@@ -2,19 +2,18 @@ package dev.covey.master.vpn.limits;
 
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.EventSpec;
-import java.time.Duration;
 import java.util.Locale;
 
 /** The events about a user that are sent to webhooks. */
-enum UserEvent {
+public enum UserEvent {
     FIRST_CONNECTED("has connected for the first time"),
     NEAR_LIMIT("has used 80 % of the data limit"),
     LIMITED("has used up the data limit"),
-    EXPIRING("expires within 3 days"),
+    EXPIRING("expires soon"),
     EXPIRED("has expired");
 
-    /** How long {@link #EXPIRING} comes before {@link #EXPIRED}. */
-    static final Duration EXPIRY_NOTICE = Duration.ofDays(3);
+    /** The share of the limit at which {@link #NEAR_LIMIT} comes. */
+    public static final int NEAR_LIMIT_PERCENT = 80;
 
     private final String predicate;
 
@@ -22,11 +21,16 @@ enum UserEvent {
         this.predicate = predicate;
     }
 
-    /** Returns it as an event, with a reason such as {@code user_limited}. */
+    /** Returns its type of message, such as {@code user_limited}. */
+    public String reason() {
+        return "user_" + name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns it as an event. */
     EventSpec about(Resource<?, ?> user) {
         return new EventSpec(
                 EventSpec.Severity.NOTICE,
-                "user_" + name().toLowerCase(Locale.ROOT),
+                reason(),
                 user.key().toString(),
                 "User '%s' %s.".formatted(user.name(), predicate));
     }

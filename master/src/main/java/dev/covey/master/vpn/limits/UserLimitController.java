@@ -91,12 +91,14 @@ public final class UserLimitController implements Controller {
     private ReconcilePlan plan(Resource<UserSpec, UserStatus> user, ReconcileContext context) {
         long number = user.spec().number();
         OwnClusterSpec cluster = cluster(context.untrackedResources());
+        List<Long> reminders = cluster.shopSettings().reminderHours();
         UserTransition next = UserTransition.of(
                 user,
                 PlanTerms.follow(user.spec(), context.resources()),
                 UsageCounter.of(context.view(), number),
                 OwnedUserIndex.isOwnerOverQuota(context.view(), user.spec().settings()),
                 context.time().atZone(cluster.zone()),
+                reminders,
                 WebhookOutbox.isEnabled(context.untrackedResources()));
         if (next.spec().settings().dataLimitBytes() > 0
                 || next.status().unusedAtBytes().isPresent()) {
@@ -106,7 +108,7 @@ public final class UserLimitController implements Controller {
         }
         boolean same = next.spec().equals(user.spec()) && next.status().equals(UserTransition.statusOf(user));
         ReconcilePlan plan = same ? ReconcilePlan.NOTHING : write(user, next, context);
-        return next.nextChange(context.time())
+        return next.nextChange(context.time(), reminders)
                 .map(at -> plan.withRequeueAfter(Duration.between(context.time(), at)))
                 .orElse(plan);
     }
@@ -145,12 +147,13 @@ public final class UserLimitController implements Controller {
                             context.id(user.id()) + "-" + i,
                             context.time(),
                             next.events().get(i).about(user),
-                            Optional.of(describe(user, next.spec(), context.untrackedResources()))));
+                            Optional.of(describe(user, next, context.untrackedResources()))));
         }
         return ReconcilePlan.of(builder, user.name() + " is " + EnumNames.of(state));
     }
 
-    private static WebhookMessage.Account describe(Resource<?, ?> user, UserSpec spec, Resources resources) {
+    private static WebhookMessage.Account describe(Resource<?, ?> user, UserTransition next, Resources resources) {
+        UserSpec spec = next.spec();
         UserSettings settings = spec.inThisPeriod();
         return new WebhookMessage.Account(
                 user.id(),
@@ -163,6 +166,8 @@ public final class UserLimitController implements Controller {
                         .map(Resource::name),
                 settings.owner()
                         .flatMap(id -> resources.get(CoreKinds.ADMIN, id))
-                        .map(Resource::name));
+                        .map(Resource::name),
+                settings.telegramId(),
+                next.status().announcedExpiry().map(_ -> UserTransition.reminderHours(next.status())));
     }
 }

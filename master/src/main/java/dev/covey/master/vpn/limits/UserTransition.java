@@ -23,6 +23,8 @@ import java.util.stream.Stream;
  */
 record UserTransition(UserSpec spec, UserStatus status, List<UserEvent> events, boolean limitedByOwner) {
 
+    private static final long USUAL_REMINDER = 72;
+
     /** Returns the stored status, or the one that needs no row. */
     static UserStatus statusOf(Resource<UserSpec, UserStatus> user) {
         return user.status()
@@ -35,6 +37,7 @@ record UserTransition(UserSpec spec, UserStatus status, List<UserEvent> events, 
      * @param spec the user's specification with the current terms of their plan
      * @param quotaExhausted whether the user's owner has used up their data quota
      * @param now cluster time in the cluster's time zone
+     * @param reminders the hours before the expiry at which the webhook is told
      * @param announces whether the webhook wants users' events
      */
     static UserTransition of(
@@ -43,6 +46,7 @@ record UserTransition(UserSpec spec, UserStatus status, List<UserEvent> events, 
             UsageCounter counter,
             boolean quotaExhausted,
             ZonedDateTime now,
+            List<Long> reminders,
             boolean announces) {
         Instant time = now.toInstant();
         UserStatus was = statusOf(user);
@@ -63,6 +67,7 @@ record UserTransition(UserSpec spec, UserStatus status, List<UserEvent> events, 
         boolean awaitsUse = settings.startsOnFirstUse()
                 || (announces && traffic == 0 && spec.imported().isEmpty());
         long limit = next.inThisPeriod().dataLimitBytes();
+        Optional<Long> reminder = dueReminder(settings, reminders, time).filter(_ -> announces);
         UserStatus status = new UserStatus(
                 state,
                 state == was.state() ? was.since() : time,
@@ -70,30 +75,49 @@ record UserTransition(UserSpec spec, UserStatus status, List<UserEvent> events, 
                         .or(() -> settings.reset()
                                 .map(text -> ResetSchedule.parse(text).next(now, anchor))),
                 Optional.of(traffic).filter(_ -> awaitsUse),
-                settings.expiresAt()
-                        .filter(at -> announces
-                                && settings.enabled()
-                                && time.isBefore(at)
-                                && !time.isBefore(at.minus(UserEvent.EXPIRY_NOTICE))),
+                settings.expiresAt().filter(_ -> reminder.isPresent()),
+                reminder.filter(hours -> hours != USUAL_REMINDER),
                 Optional.of(limit).filter(_ -> announces && limit > 0 && used >= limit - limit / 5));
-        return new UserTransition(
-                next,
-                status,
-                announces && !limitedByOwner ? events(user, status, firstUse, traffic) : List.of(),
-                limitedByOwner);
+        boolean justStarted = spec.settings().startsOnFirstUse() && !settings.startsOnFirstUse();
+        List<UserEvent> events =
+                announces && !limitedByOwner ? events(user, status, firstUse, traffic, justStarted) : List.of();
+        return new UserTransition(next, status, events, limitedByOwner);
     }
 
     /** Returns when time alone changes the user again. */
-    Optional<Instant> nextChange(Instant now) {
+    Optional<Instant> nextChange(Instant now, List<Long> reminders) {
         UserSettings settings = spec.settings();
-        return Stream.of(
-                        status.nextResetAt(),
-                        settings.holdUntil(),
-                        settings.expiresAt(),
-                        settings.expiresAt().map(at -> at.minus(UserEvent.EXPIRY_NOTICE)))
+        return Stream.concat(
+                        Stream.of(status.nextResetAt(), settings.holdUntil(), settings.expiresAt()),
+                        reminders.stream()
+                                .map(hours -> settings.expiresAt().map(at -> at.minus(hours, ChronoUnit.HOURS))))
                 .flatMap(Optional::stream)
                 .filter(now::isBefore)
                 .min(Comparator.naturalOrder());
+    }
+
+    /** Returns how many hours before the expiry the last reminder was due. */
+    static long reminderHours(UserStatus status) {
+        return status.announcedHours().orElse(USUAL_REMINDER);
+    }
+
+    private static Optional<Long> dueReminder(UserSettings settings, List<Long> reminders, Instant now) {
+        return settings.expiresAt()
+                .filter(at -> settings.enabled() && now.isBefore(at))
+                .flatMap(at -> reminders.stream()
+                        .filter(hours -> !now.isBefore(at.minus(hours, ChronoUnit.HOURS)))
+                        .min(Comparator.naturalOrder()));
+    }
+
+    /** A reminder that is due as an account begins is no news. The shop's clock may be a little ahead. */
+    private static boolean reminds(Resource<UserSpec, UserStatus> user, UserStatus now) {
+        UserStatus was = statusOf(user);
+        Instant begun = user.meta().createdAt().plus(1, ChronoUnit.MINUTES);
+        return now.announcedExpiry()
+                        .filter(at ->
+                                at.minus(reminderHours(now), ChronoUnit.HOURS).isAfter(begun))
+                        .isPresent()
+                && (isNew(was.announcedExpiry(), now.announcedExpiry()) || reminderHours(now) < reminderHours(was));
     }
 
     private static UserSettings afterHold(UserSettings settings, boolean firstUse, Instant now) {
@@ -106,7 +130,7 @@ record UserTransition(UserSpec spec, UserStatus status, List<UserEvent> events, 
 
     /** A user who is created expired or with used traffic, as by an import, is no news. */
     private static List<UserEvent> events(
-            Resource<UserSpec, UserStatus> user, UserStatus now, boolean firstUse, long traffic) {
+            Resource<UserSpec, UserStatus> user, UserStatus now, boolean firstUse, long traffic, boolean justStarted) {
         UserStatus was = statusOf(user);
         boolean changed = now.state() != was.state();
         boolean createdExpired = user.meta().generation() == 1
@@ -121,7 +145,7 @@ record UserTransition(UserSpec spec, UserStatus status, List<UserEvent> events, 
                     case NEAR_LIMIT ->
                         traffic > 0 && now.state().allowsAccess() && isNew(was.announcedLimit(), now.announcedLimit());
                     case LIMITED -> traffic > 0 && changed && now.state() == State.LIMITED;
-                    case EXPIRING -> isNew(was.announcedExpiry(), now.announcedExpiry());
+                    case EXPIRING -> !justStarted && reminds(user, now);
                     case EXPIRED -> !createdExpired && changed && now.state() == State.EXPIRED;
                 })
                 .toList();

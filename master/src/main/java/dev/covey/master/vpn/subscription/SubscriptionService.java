@@ -213,6 +213,13 @@ public final class SubscriptionService {
                 ProfileBranding.of(snapshot.topology().branding()));
     }
 
+    /** Returns the user whose subscription URL ends in a token, which may be an imported one. */
+    public Optional<Resource<UserSpec, UserStatus>> holderOf(Resources resources, String token) {
+        return OldToken.parse(token)
+                .flatMap(old -> old.user(resources, unsealer, time.instant()))
+                .or(() -> TokenLookup.find(resources, token));
+    }
+
     private Optional<Resource<UserSpec, UserStatus>> user(StoreView view, String token) {
         Resources resources = new Resources(view, decoded);
         var byImportedUrl = OldToken.parse(token).flatMap(old -> old.user(resources, unsealer, time.instant()));

@@ -34,6 +34,7 @@ import dev.covey.model.vpn.UserSpec;
 import dev.covey.model.vpn.UserStatus;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -133,6 +134,7 @@ public final class UserKind {
             Column.of("Routes", "routeNames").orElse("all").detail(),
             Column.of("Plan", "planName").detail(),
             Column.of("Owner", "ownerName").detail(),
+            Column.of("Telegram id", "telegramId").detail(),
             Column.of("Next reset", "status.nextResetAt", ValueFormat.DATE).detail(),
             Column.of("After first use", "holdSeconds", ValueFormat.SECONDS).detail(),
             Column.of("Imported from", "imported.panel").detail(),
@@ -227,17 +229,20 @@ public final class UserKind {
         private static UserStatusView status(
                 Resource<?, ?> resource, UserSpec spec, UsageCounter counter, ViewContext context) {
             Instant now = context.live().time().instant();
-            UserStatus.State own = UserStatus.State.of(spec.inThisPeriod(), counter.used(spec.usedOffsetBytes()), now);
-            UserStatus.State state = own.allowsAccess()
-                            && OwnedUserIndex.isOwnerOverQuota(
-                                    context.resources().view(), spec.settings())
-                    ? UserStatus.State.LIMITED
-                    : own;
+            UserStatus.State state = stateOf(spec, counter, context.resources().view(), now);
             Optional<UserStatus> stored = resource.status().map(UserStatus.class::cast);
             Instant since = stored.map(old -> old.state() == state ? old.since() : now)
                     .orElse(resource.meta().createdAt());
             return new UserStatusView(state, since, stored.flatMap(UserStatus::nextResetAt));
         }
+    }
+
+    /** Derives a user's state, which the stored one follows. */
+    public static UserStatus.State stateOf(UserSpec spec, UsageCounter counter, StoreView view, Instant now) {
+        UserStatus.State own = UserStatus.State.of(spec.inThisPeriod(), counter.used(spec.usedOffsetBytes()), now);
+        return own.allowsAccess() && OwnedUserIndex.isOwnerOverQuota(view, spec.settings())
+                ? UserStatus.State.LIMITED
+                : own;
     }
 
     /**

@@ -258,7 +258,7 @@ final class ElasticClustersTest {
             assertThat(answer.status()).as(answer.text()).isBetween(400, 409);
             assertThat(answer.text()).contains(bad.get(2)).doesNotContain("hush");
         }
-        assertThat(root.get(CLUSTERS).text()).doesNotContain("shop");
+        assertThat(root.get(CLUSTERS).text()).doesNotContain("\"shop\"");
     }
 
     @Test
@@ -331,7 +331,7 @@ final class ElasticClustersTest {
         assertThat(root.post(CLUSTERS + "?plan=true", pulled).text()).contains("shop:latest is pulled first");
         JsonNode operation = root.post(CLUSTERS, pulled).json();
         assertThat(operation.path("parameters").propertyNames()).containsOnly("cluster", "pull");
-        assertThat(root.get(CLUSTERS).text()).as("until the pull has succeeded").doesNotContain("shop");
+        assertThat(root.get(CLUSTERS).text()).as("until the pull has succeeded").doesNotContain("\"shop\"");
         var _ = made();
         assertThat(root.post(CLUSTERS, pulled.replace("80", "81")).status())
                 .as("a taken name")
