@@ -49,7 +49,7 @@ export default itemPage<User>({
     { name: "Last fetched", of: lastFetch },
     {
       name: "Refused",
-      of: ({ refusals }) => refusals.length > 0 && <Refusals refusals={refusals} />,
+      of: ({ refusals }) => (refusals.length > 0 ? <Refusals refusals={refusals} /> : "Never"),
     },
     { name: "Plan", of: (user) => user.planName },
     { name: "Routes", of: (user) => user.routeNames.join(", ") || "All" },
