@@ -77,10 +77,10 @@ final class MarzbanApiTest {
         shop.send("POST /api/user {'username': 'anna', 'data_limit': 100}");
         ShopFixture.ok(shop.root.send("POST users/anna:add-data {'bytes': 50, 'once': true}"));
 
-        long told = shop.send("PUT /api/user/anna {'data_limit': 100}")
+        long received = shop.send("PUT /api/user/anna {'data_limit': 100}")
                 .path("data_limit")
                 .asLong();
-        shop.send("PUT /api/user/anna {'data_limit': %d}".formatted(told + 10));
+        shop.send("PUT /api/user/anna {'data_limit': %d}".formatted(received + 10));
 
         assertThat(shop.stored("anna").path("dataLimitBytes").asLong()).isEqualTo(110);
         assertThat(shop.stored("anna").path("topUpBytes").asLong()).isEqualTo(50);
