@@ -119,7 +119,7 @@ public record ShopCalls(
                 .orElseThrow(ShopCalls::noSuchUser);
     }
 
-    /** Returns links for a list, which the shop passes on to nobody. */
+    /** Returns a user's links without recording that they were handed out, as for a list. */
     UserLinks links(ShopUser user) {
         return subscriptions.links(user.resource());
     }

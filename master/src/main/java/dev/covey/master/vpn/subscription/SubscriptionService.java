@@ -221,10 +221,9 @@ public final class SubscriptionService {
     }
 
     private Optional<Resource<UserSpec, UserStatus>> user(StoreView view, String token) {
-        Resources resources = new Resources(view, decoded);
-        var byImportedUrl = OldToken.parse(token).flatMap(old -> old.user(resources, unsealer, time.instant()));
-        byImportedUrl.ifPresent(importedUrlUsed);
-        return byImportedUrl.or(() -> TokenLookup.find(resources, token));
+        var user = holderOf(new Resources(view, decoded), token);
+        user.filter(_ -> OldToken.parse(token).isPresent()).ifPresent(importedUrlUsed);
+        return user;
     }
 
     private String ownToken(Resource<UserSpec, UserStatus> user, String given) {
