@@ -20,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,12 @@ final class VpnApp implements AutoCloseable {
     final Map<String, Integer> ports = new TreeMap<>();
 
     private final Process process;
+
+    /**
+     * Mihomo finds a flow by the sender's address alone. A port that was used before would send through the earlier
+     * server, so each stays taken until the app ends.
+     */
+    private final List<DatagramSocket> senders = new ArrayList<>();
 
     VpnApp(SubscriptionFormat format, List<ProfileEntry> entries, Path directory, UnaryOperator<String> edit)
             throws IOException {
@@ -201,7 +208,6 @@ final class VpnApp implements AutoCloseable {
 
         @Override
         public void close() throws IOException {
-            socket.close();
             control.close();
         }
     }
@@ -212,6 +218,7 @@ final class VpnApp implements AutoCloseable {
         control.getInputStream().skipNBytes(2);
         control.getOutputStream().write(new byte[] {5, 3, 0, 1, 0, 0, 0, 0, 0, 0});
         DatagramSocket socket = new DatagramSocket();
+        senders.add(socket);
         socket.connect(
                 LOOPBACK,
                 ByteBuffer.wrap(control.getInputStream().readNBytes(10)).getChar(8));
@@ -221,5 +228,6 @@ final class VpnApp implements AutoCloseable {
     @Override
     public void close() {
         process.destroyForcibly();
+        senders.forEach(DatagramSocket::close);
     }
 }
