@@ -11,6 +11,7 @@ import java.util.List;
  * @param verbs its writes
  * @param flags the query parameters of its writes, such as {@code force}
  * @param notes what to tell the user after a write
+ * @param numerous whether its bulk requests can run as operations
  */
 public record KindDescription(
         String summary,
@@ -18,7 +19,8 @@ public record KindDescription(
         List<Option> options,
         List<Verb> verbs,
         List<Flag> flags,
-        List<Note> notes) {
+        List<Note> notes,
+        boolean numerous) {
 
     /**
      * A field of the resource, as it is printed.

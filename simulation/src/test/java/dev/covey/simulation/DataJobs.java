@@ -18,10 +18,13 @@ import dev.covey.master.guests.images.ImageReceiver;
 import dev.covey.master.guests.volumes.VolumeAction;
 import dev.covey.master.guests.volumes.VolumeJob;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.kinds.BulkJob;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.requests.NodeRequestBroker;
+import dev.covey.master.vpn.imported.ImportedUserWrites;
+import dev.covey.master.vpn.users.UserKind;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -36,7 +39,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Wires the real jobs for projects, volumes, backups and reboots to a simulated master. For one thread. */
+/**
+ * Wires the real jobs for projects, volumes, backups, reboots and bulk changes to a simulated master. For one thread.
+ */
 final class DataJobs implements AutoCloseable {
     private final SimulatedWorld world;
     private final ThreadedJobs threads = new ThreadedJobs();
@@ -70,6 +75,8 @@ final class DataJobs implements AutoCloseable {
         List<OperationJob> all = new ArrayList<>(List.of(
                 deploys,
                 new LateRollbackJob(deploys),
+                new BulkJob(
+                        ImportedUserWrites.addTo(UserKind.declare(seals), seals), steps, seals, clock, thread::pause),
                 new ProjectDeleteJob(steps, thread::pause),
                 new ProjectControlJob(ProjectControlJob.Action.STOP, steps, seals, clock, thread::pause),
                 new ProjectControlJob(ProjectControlJob.Action.RESTART, steps, seals, clock, thread::pause),

@@ -42,7 +42,8 @@ final class KindDescriptionReader {
                 kind.path("notes")
                         .valueStream()
                         .map(KindDescriptionReader::note)
-                        .toList());
+                        .toList(),
+                kind.path("numerous").asBoolean());
     }
 
     /** Returns the fields in each group of the help, by its heading and in the groups' order. */

@@ -15,6 +15,7 @@ import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.LiveState;
 import dev.covey.master.platform.api.ResourceViews;
 import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.platform.api.ViewIndex;
 import dev.covey.master.platform.auth.RequestAuthenticator;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandRunner;
@@ -27,6 +28,7 @@ import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.requests.NodeRequestBroker;
 import dev.covey.master.platform.trash.TrashEndpoints;
+import dev.covey.model.Kind;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.ids.IdGenerator;
 import java.time.Duration;
@@ -92,7 +94,7 @@ public final class ApiBuilder {
                         linkedClusters.cache(),
                         machine.clock(),
                         products.ask(Product::watchRule)));
-        kinds = new KindEndpoints(executor, lists, commands, machine.clock());
+        kinds = new KindEndpoints(executor, lists, commands, seals(), machine.clock());
         requests = new RequestStatistics(machine.clock());
         forwarder = dependencies.outside().forwarder().apply(reader);
         access = new ConsoleAccess(reader::local, dependencies.self(), machine.time(), products.firewallSources());
@@ -101,6 +103,13 @@ public final class ApiBuilder {
     /** Serves a kind, followed by its hand-written endpoints. */
     public void add(ResourceKind<?, ?> kind, ApiEndpoint... more) {
         add(kinds.of(kind, more));
+    }
+
+    /** Keeps the views of a kind with very many resources, so that its lists need not build them. */
+    public void index(Kind kind) {
+        ViewIndex index = lists.index(kind);
+        addService(_ -> index.follow(
+                dependencies.state().store(), dependencies.machine().tasks())::run);
     }
 
     /** Adds endpoints. */

@@ -39,6 +39,7 @@ import dev.covey.master.cluster.status.LeaderHealth;
 import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.health.HealthRule;
+import dev.covey.master.platform.kinds.BulkQueueController;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.platform.operations.OperationEffect;
 import dev.covey.master.platform.operations.OperationScheduler;
@@ -103,6 +104,7 @@ final class ClusterCore implements Product {
                 new VirtualIpController(context.self()),
                 new DnsNameController(context.products().serviceNames()),
                 new PruningController(),
+                new BulkQueueController(),
                 new TrashExpiryController(context.products().rowsLeftInTrash()));
         term.onNodeHeard((engine, node) -> engine.requeue(MembershipController.NAME, node));
 

@@ -15,6 +15,7 @@ import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.health.HealthRule;
+import dev.covey.master.platform.kinds.BulkJob;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.OperationJob;
@@ -82,11 +83,13 @@ import dev.covey.master.vpn.uploads.ImportUploads;
 import dev.covey.master.vpn.users.PlanKind;
 import dev.covey.master.vpn.users.UserKind;
 import dev.covey.master.vpn.users.UserLinkEndpoints;
+import dev.covey.master.vpn.users.UserLists;
 import dev.covey.master.vpn.users.UserRestorer;
 import dev.covey.model.vpn.UserSpec;
 import dev.covey.model.vpn.UserStatus;
 import dev.covey.model.vpn.VpnKinds;
 import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.task.TaskRunner;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -126,9 +129,11 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer, Usag
         api.add(SplitListKind.declare());
         api.add(new RouteFallbacks(InboundKind.withoutProbe(seals), probe).addTo(RouteKind.declare()));
         api.add(new ExitKind(seals).declare());
-        api.add(PlanKind.declare());
-        var users = ImportedUserWrites.addTo(UserKind.declare(seals).before("reset", usage::await), seals);
-        api.add(users);
+        var lists = new UserLists(api.executor(), api.lists());
+        api.add(PlanKind.declare(lists));
+        var users = users(seals);
+        api.add(users, lists.counts());
+        api.index(VpnKinds.USER);
         api.add(new PanelKind(seals).declare());
         api.trash().add(new UserRestorer());
 
@@ -141,10 +146,14 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer, Usag
         api.everyMinute(new TrafficCompactor(api.dependencies().state().store()));
         api.add(new DeviceEndpoints(executor).endpoints());
         api.add(new ImportUploadEndpoints(executor, importer).endpoints());
-        addSubscriptions(api, users);
+        addSubscriptions(api, users, lists);
     }
 
-    private static void addSubscriptions(ApiBuilder api, ResourceKind<UserSpec, UserStatus> users) {
+    private ResourceKind<UserSpec, UserStatus> users(StoreSealer seals) {
+        return ImportedUserWrites.addTo(UserKind.declare(seals).before("reset", usage::await), seals);
+    }
+
+    private static void addSubscriptions(ApiBuilder api, ResourceKind<UserSpec, UserStatus> users, UserLists lists) {
         ApiDependencies.Machine machine = api.dependencies().machine();
         ApiDependencies.State state = api.dependencies().state();
         var devices = new DeviceRegistry(api.executor(), api.forwarder(), machine.tasks(), machine.time(), api.ids());
@@ -167,7 +176,7 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer, Usag
         api.add(new UserLinkEndpoints(api.executor(), subscriptions, fetches, machine.time()).endpoints());
         api.add(List.of(
                 devices.endpoint(), linkUses.endpoint(), fetches.endpoint(), AddressUsers.endpoint(api.executor())));
-        api.add(new ShopGateway(new ShopCalls(api.executor(), users, subscriptions, fetches)));
+        api.add(new ShopGateway(new ShopCalls(api.executor(), users, lists, subscriptions, fetches)));
         api.add(new SubscriptionEndpoint(subscriptions).endpoints());
         api.add(new SubscriptionRelayEndpoints(api.reader(), subscriptions).endpoints());
 
@@ -235,7 +244,9 @@ public record VpnProduct(SiteProbe probe, Optional<ImportUploads> importer, Usag
 
     @Override
     public List<OperationJob> jobs(JobDependencies jobs) {
-        return List.of(new InboundCertificateJob(jobs.steps(), jobs.seals(), jobs.clock()));
+        return List.of(
+                new InboundCertificateJob(jobs.steps(), jobs.seals(), jobs.clock()),
+                new BulkJob(users(jobs.seals()), jobs.steps(), jobs.seals(), jobs.clock(), TaskRunner::pause));
     }
 
     @Override

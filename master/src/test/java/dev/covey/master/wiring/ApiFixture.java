@@ -237,7 +237,8 @@ public final class ApiFixture implements AutoCloseable {
         return ("masters at " + resources.view().revision()).getBytes(StandardCharsets.UTF_8);
     }
 
-    static StoreSealer seals() {
+    /** Returns a sealer that hides nothing. */
+    public static StoreSealer seals() {
         return new StoreSealer() {
             @Override
             public SealedSecret seal(String row, String secret) {

@@ -3,6 +3,7 @@ package dev.covey.model.cluster;
 import dev.covey.model.Copyable;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ResourceSpec;
+import dev.covey.model.cluster.access.ResellerVisible;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +27,7 @@ public record OperationSpec(
         int attempt,
         boolean cancelled,
         Optional<ConfirmationCode> confirmation)
-        implements ResourceSpec, OperationSpecBuilder.With {
+        implements ResourceSpec, ResellerVisible, OperationSpecBuilder.With {
 
     /** The type of operation that moves the control plane to another node. It locks the topology. */
     public static final String MASTER_SWAP = "master-swap";
@@ -36,6 +37,9 @@ public record OperationSpec(
 
     /** The type of operation that deletes the cluster itself. */
     public static final String CLUSTER_DELETE = "cluster-delete";
+
+    /** The type of operation that makes one kind of write to many resources. */
+    public static final String BULK_CHANGE = "bulk-change";
 
     private static final Set<String> OF_MASTERS = Set.of(MASTER_SWAP, MASTER_STAND_IN);
 
@@ -70,6 +74,12 @@ public record OperationSpec(
 
     private Optional<String> swapped(String name) {
         return OF_MASTERS.contains(type) ? Optional.ofNullable(parameters.get(name)) : Optional.empty();
+    }
+
+    /** Only a bulk change says which administrator it runs for. */
+    @Override
+    public boolean isVisibleTo(String reseller) {
+        return type.equals(BULK_CHANGE) && reseller.equals(parameters.get("owner"));
     }
 
     /** Returns whether the operation is waiting for its confirmation code. */

@@ -101,6 +101,15 @@ public final class Resources implements ResourceLookup {
                 .findFirst();
     }
 
+    /** Returns the name of a resource, readable or not; empty if the id is empty or unknown. */
+    public String nameOf(Type<?, ?> type, String id) {
+        try {
+            return id.isEmpty() ? "" : get(type, id).map(Resource::name).orElse("");
+        } catch (UnreadableRowException e) {
+            return indexedName(new Key(type.kind(), id)).orElse("");
+        }
+    }
+
     /** Returns whether a resource exists, readable or not. */
     public boolean exists(Kind kind, String id) {
         return view.get(new Key(kind, id).specRow()).isPresent();

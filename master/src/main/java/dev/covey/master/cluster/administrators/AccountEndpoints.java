@@ -48,7 +48,7 @@ public record AccountEndpoints(
                 "/v1/audit",
                 AccessLevel.ADMIN,
                 EndpointDoc.pages("audit", "Lists audit log entries, newest first.", AuditView.class),
-                call -> lists.of(call, CoreKinds.AUDIT)));
+                call -> lists.of(call, CoreKinds.AUDIT, AuditView.class)));
         return all;
     }
 

@@ -32,7 +32,8 @@ public record CancelOperation(String operation) implements Command {
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<OperationSpec, OperationStatus> old = context.resources().find(CoreKinds.OPERATION, operation);
+        Resource<OperationSpec, OperationStatus> old =
+                context.actor().find(context.resources(), CoreKinds.OPERATION, operation);
         OperationSpec was = old.spec();
         requireStarterOrAdmin(was, context.actor());
         boolean ended = old.status()
@@ -49,7 +50,7 @@ public record CancelOperation(String operation) implements Command {
         return CommandPlan.of(builder, old.key(), was.type() + " " + was.subject());
     }
 
-    /** Operators cancel only the operations that they have started. */
+    /** Other roles cancel only the operations that they have started. */
     private static void requireStarterOrAdmin(OperationSpec operation, CommandActor actor) {
         if (!operation.actor().equals(actor.name())) {
             actor.require(AccessRole.ADMIN);

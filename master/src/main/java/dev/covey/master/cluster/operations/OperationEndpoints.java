@@ -11,8 +11,10 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ListHandler;
+import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.kinds.BulkParameters;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.operations.OperationView;
@@ -20,6 +22,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.OperationSpec;
 import dev.covey.model.cluster.OperationStatus;
+import dev.covey.model.cluster.access.AccessRole;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,31 +39,38 @@ public record OperationEndpoints(
                                 CoreKinds.OPERATION,
                                 OperationView.class,
                                 (resource, spec, _) -> OperationView.of(resource, spec))
-                        .writtenBy(AccessLevel.OPERATOR)
+                        .writtenBy(AccessLevel.WRITER)
+                        .openToResellers()
                         .write("cancel", "Cancels an operation.", write -> new CancelOperation(write.target())),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         SELF + "/operations/{operation}:retry",
-                        AccessLevel.ADMIN,
+                        AccessLevel.WRITER,
                         new EndpointDoc(
-                                TAG,
-                                "Retries a failed operation. Credentials must be sent again.",
-                                EndpointDoc.Payload.of(RetryOperationRequest.class),
-                                200,
-                                EndpointDoc.Payload.of(OperationView.class)),
+                                        TAG,
+                                        "Retries a failed or cancelled operation. Credentials must be sent again. Roles other than admin retry only their own bulk changes.",
+                                        EndpointDoc.Payload.of(RetryOperationRequest.class),
+                                        200,
+                                        EndpointDoc.Payload.of(OperationView.class))
+                                .forResellers(),
                         this::retry),
+                kinds.bulkResults(),
                 ApiEndpoint.reads(
                         SELF + "/events",
                         AccessLevel.VIEWER,
                         EndpointDoc.pages(TAG, "Lists events, newest first.", EventView.class),
-                        call -> lists.of(call, CoreKinds.EVENT)));
+                        call -> lists.of(call, CoreKinds.EVENT, EventView.class)));
     }
 
     private ApiResponse retry(ApiCall call) {
         var body = call.body(RetryOperationRequest.class);
-        Optional<ServerProvisioner.Access> access = body.server().map(NodeInputParser::access);
+        CommandActor actor = call.caller().actor();
         Resource<OperationSpec, OperationStatus> operation =
-                executor.reader().local().find(CoreKinds.OPERATION, call.variable("operation"));
+                actor.find(executor.reader().local(), CoreKinds.OPERATION, call.variable("operation"));
+        if (body.server().isPresent() || !BulkParameters.isOwnedBy(operation.spec(), actor)) {
+            actor.require(AccessRole.ADMIN);
+        }
+        Optional<ServerProvisioner.Access> access = body.server().map(NodeInputParser::access);
         access.filter(_ -> !call.isDryRun()).ifPresent(a -> provisioner.remember(operation.id(), a));
         return executor.change(call, new RetryOperation(operation.id()));
     }

@@ -72,7 +72,9 @@ public final class ApplicationEndpoints {
                         all,
                         AccessLevel.VIEWER,
                         EndpointDoc.pages(TAG, summary("Lists %ss."), ClusterView.class),
-                        call -> lists.of(call, CoreKinds.CLUSTER, kind::includes)),
+                        call -> lists.of(
+                                call,
+                                new ListHandler.ListedKind(CoreKinds.CLUSTER, ClusterView.class, kind::includes))),
                 ApiEndpoint.live(
                         one,
                         AccessLevel.VIEWER,

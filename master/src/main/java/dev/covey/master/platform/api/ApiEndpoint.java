@@ -131,9 +131,15 @@ public record ApiEndpoint(
             throw HttpErrors.malformed(
                     "unknown_field", "This request takes no body. Its options go into the query. Nothing was changed.");
         }
-        if (known.contains(ListFilter.PARAMETER.name())) {
-            doc.response().type().ifPresent(item -> ListPage.checkFields(call, item));
-        }
+        // A filter or an order that does not fit the items is refused even if there are none.
+        doc.response()
+                .type()
+                .filter(_ -> known.contains(ListFilter.PARAMETER.name())
+                        && doc.response().shape() == EndpointDoc.Shape.LIST)
+                .ifPresent(item -> {
+                    var _ = ListFilter.of(call, item);
+                    var _ = ListOrder.of(call, item);
+                });
     }
 
     /** An endpoint that only reads this master's copy of the store. */

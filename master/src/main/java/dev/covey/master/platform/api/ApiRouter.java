@@ -72,7 +72,8 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
 
     @Override
     public ApiResponse apply(ApiRequest request) {
-        ApiResponse response = SecurityHeaders.of(answer(request));
+        ApiResponse plain = SecurityHeaders.of(answer(request));
+        ApiResponse response = request.isAuthenticated() ? ResponseCompression.of(request, plain) : plain;
         return request.method() == RequestMethod.HEAD ? response.withoutBody() : response;
     }
 

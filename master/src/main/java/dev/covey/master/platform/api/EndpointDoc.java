@@ -92,7 +92,7 @@ public record EndpointDoc(
 
     /** Returns a copy with the parameters that select a page of a list. */
     public EndpointDoc paged() {
-        return with(ListFilter.PARAMETER, ListPage.SORT, ListPage.LIMIT, ListPage.CONTINUE, ListPage.SEARCH);
+        return with(ListFilter.PARAMETER, ListOrder.PARAMETER, ListPager.LIMIT, ListPager.CONTINUE, ListHandler.SEARCH);
     }
 
     /** Returns a copy with {@link Trait#MAY_START_OPERATION}. */
@@ -170,12 +170,13 @@ public record EndpointDoc(
     /** Describes an endpoint that returns all records at once, through {@link ListHandler#select}. */
     public static EndpointDoc lists(String tag, String summary, Class<?> item) {
         return new EndpointDoc(tag, summary, Payload.NONE, 200, Payload.of(item, Shape.LIST))
-                .with(ListFilter.PARAMETER, ListPage.SORT);
+                .with(ListFilter.PARAMETER, ListOrder.PARAMETER);
     }
 
     /** Describes an endpoint that {@link ListHandler} serves, in pages or as a stream. */
     public static EndpointDoc pages(String tag, String summary, Class<?> item) {
-        return lists(tag, summary, item).with(ListPage.LIMIT, ListPage.CONTINUE, ListPage.SEARCH, ListHandler.WATCH);
+        return lists(tag, summary, item)
+                .with(ListPager.LIMIT, ListPager.CONTINUE, ListHandler.SEARCH, ListHandler.WATCH);
     }
 
     /** Describes an endpoint that takes a record and returns one. */

@@ -6,7 +6,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.UnreadableRowException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +24,12 @@ public final class ViewContext {
     private @Nullable Set<Long> onlineUsers;
     private boolean omitted;
 
+    /** Set while an index builds a view. */
+    private @Nullable ViewInputs inputs;
+
+    /** Names are read past {@link #inputs}, because a view does not depend on the status of what it names. */
+    private Resources names;
+
     /** Creates a context for a revision that a quorum has confirmed. */
     public ViewContext(Resources resources, LiveState live) {
         this(resources, live, () -> new QuorumState(live.quorum().view(), true));
@@ -37,6 +43,7 @@ public final class ViewContext {
     /** Creates a context that asks for the quorum's state at most once. */
     public ViewContext(Resources resources, LiveState live, Supplier<QuorumState> quorumSource) {
         this.resources = resources;
+        this.names = resources;
         this.live = live;
         this.quorumSource = quorumSource;
     }
@@ -48,13 +55,34 @@ public final class ViewContext {
 
     /** Returns the name of a resource; empty if the id is empty or unknown. */
     public String name(Type<?, ?> type, String id) {
-        try {
-            return id.isEmpty()
-                    ? ""
-                    : resources.get(type, id).map(Resource::name).orElse("");
-        } catch (UnreadableRowException e) {
-            return resources.indexedName(new Key(type.kind(), id)).orElse("");
+        if (inputs != null) {
+            inputs.add(Key.specPrefix(type.kind()) + id);
         }
+        return names.nameOf(type, id);
+    }
+
+    /** Returns a context that records what a view is built from. */
+    ViewContext recording(ViewInputs record, Set<Long> online) {
+        ViewContext context = new ViewContext(resources.at(record), live, quorumSource);
+        context.inputs = record;
+        context.names = resources;
+        context.onlineUsers = online;
+        return context;
+    }
+
+    /** Says that the view which is being built will be another one at a time, unless that has passed. */
+    public void changesAt(Instant time) {
+        if (inputs != null) {
+            inputs.changesAt(time);
+        }
+    }
+
+    /** Returns whether the user with this number has a connection. */
+    public boolean isOnline(long number) {
+        if (inputs != null) {
+            inputs.add(ViewInputs.online(number));
+        }
+        return onlineUsers().contains(number);
     }
 
     public Resources resources() {
@@ -104,6 +132,10 @@ public final class ViewContext {
     public <T> ResourceList<T> page(List<T> items, Optional<String> next) {
         return new ResourceList<>(
                 items, next, resources.view().revision(), Optional.of(true).filter(_ -> omitted));
+    }
+
+    void markIncomplete() {
+        omitted = true;
     }
 
     /** Returns whether a list has omitted an item. */

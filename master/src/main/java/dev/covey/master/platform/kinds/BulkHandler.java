@@ -1,59 +1,57 @@
 package dev.covey.master.platform.kinds;
 
+import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ListFilter;
-import dev.covey.master.platform.api.PlanView;
+import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.RequestSlots;
 import dev.covey.master.platform.api.ViewContext;
-import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandResult;
 import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.command.IdempotencyKey;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
-import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
+import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Resource;
-import dev.covey.model.json.Json;
+import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.OperationSpec;
+import dev.covey.model.cluster.access.TokenScope;
 import dev.covey.pki.Sha256Digests;
-import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.store.PendingChanges;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.time.Clock;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
-/** Serves bulk requests as a series of {@link CommandBatch}es. A request as a whole is not atomic. Thread-safe. */
+/** Serves bulk requests, at once or as operations. A request as a whole is not atomic. Thread-safe. */
 final class BulkHandler {
 
-    private static final int BATCH_SIZE = 100;
+    private static final QueryParameter BACKGROUND = QueryParameter.flag(
+            "background",
+            "Makes a change of more than 100 items, or in parts, an operation, and answers 202. A filter then has no"
+                    + " limit, and its dry run tries the first 1,000.");
 
-    /** Larger requests get one audit entry per batch, so that they do not displace the whole log. */
-    private static final int MAX_AUDITED_SINGLY = 1000;
-
-    /** No write begins later, so that the answer arrives within the 20 s that a forwarding master waits. */
-    private static final Duration TIME_LIMIT = Duration.ofSeconds(12);
-
+    private static final int MAX_PREVIEWED = 1000;
     private static final Problem BUSY = new Problem.Unavailable(
             "Other bulk requests are running. Nothing was done. Try again.", Duration.ofSeconds(2));
 
     private final CommandExecutor executor;
+    private final ListHandler lists;
     private final CommandRunner commands;
+    private final BulkQueue queue;
     private final Clock clock;
 
     /** Bounds the memory that bodies take. A client that is slow to send holds only one of these. */
@@ -62,216 +60,163 @@ final class BulkHandler {
     /** Bounds the far greater memory that parsed requests take. */
     private final RequestSlots running = new RequestSlots(3, 2, BUSY);
 
-    BulkHandler(CommandExecutor executor, CommandRunner commands, Clock clock) {
+    BulkHandler(CommandExecutor executor, ListHandler lists, CommandRunner commands, BulkQueue queue, Clock clock) {
         this.executor = executor;
+        this.lists = lists;
         this.commands = commands;
+        this.queue = queue;
         this.clock = clock;
     }
 
     static EndpointDoc doc(ResourceKind<?, ?> kind) {
         String summary = "Writes up to 10,000 %s, with a result for each. Actions: %s."
-                .formatted(kind.kind().plural(), String.join(", ", verbs(kind)));
+                .formatted(kind.kind().plural(), String.join(", ", BulkAction.verbs(kind)));
         return EndpointDoc.takes(kind.kind().plural(), summary, BulkRequest.class, BulkResultView.class)
-                .with(kind.writes().stream()
-                        .flatMap(write -> write.doc().parameters().stream())
-                        .distinct()
+                .with(Stream.concat(flags(kind), Stream.of(BACKGROUND).filter(_ -> kind.isNumerous()))
                         .toArray(QueryParameter[]::new))
                 .withOwnPlan();
     }
 
-    private static List<String> verbs(ResourceKind<?, ?> kind) {
-        return Stream.concat(
-                        kind.writes().stream().map(write -> write.verb().name()),
-                        kind.table().map(_ -> BulkRequest.CSV).stream())
-                .toList();
+    private static Stream<QueryParameter> flags(ResourceKind<?, ?> kind) {
+        return kind.writes().stream()
+                .flatMap(write -> write.doc().parameters().stream())
+                .distinct();
+    }
+
+    ApiEndpoint results() {
+        var doc = EndpointDoc.reads(
+                "operations", "Says how far a bulk change has come, and what it has refused.", BulkResultView.class);
+        return ApiEndpoint.reads(
+                ApiEndpoint.SELF + "/operations/{operation}/results",
+                AccessLevel.VIEWER,
+                doc.inAnyScope().forResellers(),
+                call -> {
+                    Resources resources = executor.reading(call).resources();
+                    CommandActor actor = call.caller().actor();
+                    var operation = actor.find(resources, CoreKinds.OPERATION, call.variable("operation"));
+                    if (!BulkParameters.isOwnedBy(operation.spec(), actor)) {
+                        actor.requireNoProjectLimit();
+                        actor.require(TokenScope.Verb.READ, doc.tag());
+                    }
+                    FieldChecks.require(
+                            operation.spec().type().equals(OperationSpec.BULK_CHANGE),
+                            "operation",
+                            "must be a bulk change.");
+                    return ApiResponse.json(BulkQueue.result(resources.view(), operation));
+                });
     }
 
     ApiResponse handle(ResourceKind<?, ?> kind, ApiCall call) {
         try (var _ = receiving.acquire(call.caller().actor())) {
             var _ = call.request().body();
             try (var _ = running.acquire(call.caller().actor())) {
-                return ApiResponse.json(BulkResultView.of(new Run(kind, call).all()))
-                        .with(ApiCall.REQUEST_ID, call.requestId());
+                return answer(kind, call).with(ApiCall.REQUEST_ID, call.requestId());
             }
         }
     }
 
-    /** One request. */
-    private final class Run {
-        private final long startedAt = clock.nanos();
-        private final ResourceKind<?, ?> kind;
-        private final ApiCall call;
-        private final BulkRequest request;
-        private final Optional<SettingsTable> table;
-        private final byte[] fingerprint;
-        private final List<BulkResultView.Item> results = new ArrayList<>();
-
-        private final CommandContext context;
-        private final StoreView stored;
-
-        /** What the earlier batches of a dry run would have written. */
-        private final PendingChanges dryRun;
-
-        private boolean failed;
-
-        Run(ResourceKind<?, ?> kind, ApiCall call) {
-            this.kind = kind;
-            this.call = call;
-            request = call.body(BulkRequest.class);
-            if (!verbs(kind).contains(request.action())) {
-                throw HttpErrors.unknownName("action", request.action(), verbs(kind));
-            }
-            table = kind.table().filter(_ -> request.action().equals(BulkRequest.CSV));
-            kind.prepare(request.action(), call);
-            fingerprint = Sha256Digests.sha256(call.idempotencyKey().body());
-            CommandContext confirmed = executor.dryRun(call, call.caller().actor(), same -> same);
-            stored = confirmed.resources().view();
-            dryRun = new PendingChanges(stored);
-            context = confirmed.with(confirmed.resources().at(dryRun));
+    private ApiResponse answer(ResourceKind<?, ?> kind, ApiCall call) {
+        long startedAt = clock.nanos();
+        BulkRequest request = call.body(BulkRequest.class);
+        var action = new BulkAction<>(
+                kind,
+                request.action(),
+                flags(kind)
+                        .filter(flag -> flag.isSet(call))
+                        .map(QueryParameter::name)
+                        .toList());
+        boolean background = BACKGROUND.isSet(call);
+        if (request.isPart() && (!background || request.filter().isPresent())) {
+            throw malformed("Only items and CSV come in parts, and only with background=true.");
         }
-
-        List<BulkResultView.Item> all() {
-            List<BulkRequest.Item> items = items();
-            while (results.size() < items.size() && !failed) {
-                List<CommandBatch.Entry> entries = items.stream()
-                        .skip(results.size())
-                        .limit(BATCH_SIZE)
-                        .takeWhile(_ -> clock.since(startedAt).compareTo(TIME_LIMIT) < 0)
-                        .map(item -> new CommandBatch.Entry(item.name(), command(item)))
-                        .toList();
-                if (entries.isEmpty()) {
-                    break;
-                }
-                CommandBatch batch = new CommandBatch(entries, items.size() <= MAX_AUDITED_SINGLY);
-                results.addAll(call.isDryRun() ? plan(batch) : commit(batch, entries));
-            }
-            items.stream().skip(results.size()).forEach(item -> results.add(BulkResultView.Item.skipped(item.name())));
-            return results;
+        CommandContext context = executor.dryRun(call, call.caller().actor(), same -> same);
+        List<BulkRequest.Item> items = items(action, request, context);
+        if (!background && items.size() > BulkRequest.MAX_ITEMS) {
+            throw HttpErrors.malformed(
+                    "too_many_items",
+                    "More than 10,000 resources match. Nothing was done. Narrow the filter%s."
+                            .formatted(kind.isNumerous() ? ", or add background=true" : ""));
         }
-
-        private List<BulkRequest.Item> items() {
-            if (table.isPresent() || request.csv().isPresent()) {
-                return request.csv()
-                        .filter(_ -> request.items().isEmpty()
-                                && request.filter().isEmpty()
-                                && request.body().isEmpty())
-                        .flatMap(csv -> table.map(columns -> columns.read(csv)))
-                        .orElseThrow(() -> HttpErrors.malformed(
-                                "malformed_bulk", "Give the action 'csv' with the field 'csv', and nothing else."));
-            }
-            if (request.items().isPresent() == request.filter().isPresent()) {
-                throw HttpErrors.malformed("malformed_bulk", "Give either 'items' or 'filter'.");
-            }
-            if (request.filter().isPresent() && request.action().equals(KindWrite.CREATE)) {
-                throw HttpErrors.malformed("malformed_bulk", "A filter selects what exists. To create, give 'items'.");
-            }
-            return request.items()
-                    .orElseGet(() -> matching(ListFilter.parse(request.filter().orElseThrow())));
+        if (background && !call.isDryRun() && (request.isPart() || items.size() > CommandBatch.SIZE)) {
+            return ApiResponse.json(202, enqueue(call, action, request, items));
         }
+        kind.prepare(action.verb(), call);
+        int tried = background && request.filter().isPresent() ? Math.min(items.size(), MAX_PREVIEWED) : items.size();
+        List<BulkResultView.Item> results = new BulkRun(call, action, context, commands, executor.live())
+                .all(items.subList(0, tried), request.body(), () -> clock.since(startedAt));
+        return ApiResponse.json(BulkResultView.of(
+                results,
+                items.size() - tried,
+                Optional.of(context.resources().view().revision()).filter(_ -> call.isDryRun())));
+    }
 
-        /** The revisions keep a resource from being written if it changes after it has matched. */
-        private List<BulkRequest.Item> matching(ListFilter filter) {
-            filter.check(kind.view());
-            ViewContext views = new ViewContext(context.resources(), executor.live());
-            List<BulkRequest.Item> items = context.resources().stream(kind.type())
-                    .filter(resource -> kind.includes(resource)
-                            && context.actor().sees(resource)
-                            && filter.matches(views.of(resource), views.resources()))
-                    .limit(BulkRequest.MAX_ITEMS + 1L)
-                    .map(resource ->
-                            new BulkRequest.Item(resource.name(), Optional.of(resource.revision()), Optional.empty()))
-                    .sorted(Comparator.comparing(BulkRequest.Item::name))
-                    .toList();
-            if (items.size() > BulkRequest.MAX_ITEMS) {
-                throw HttpErrors.malformed(
-                        "too_many_items", "More than 10,000 resources match. Nothing was done. Narrow the filter.");
-            }
-            return items;
+    private List<BulkRequest.Item> items(BulkAction<?, ?> action, BulkRequest request, CommandContext context) {
+        if (request.revision().isPresent() && request.filter().isEmpty()) {
+            throw malformed("Give 'revision' with a filter. Items have their own.");
         }
+        if (action.table().isPresent() || request.csv().isPresent()) {
+            return request.csv()
+                    .filter(_ -> request.items().isEmpty()
+                            && request.filter().isEmpty()
+                            && request.body().isEmpty())
+                    .flatMap(csv -> action.table()
+                            .map(columns ->
+                                    columns.read(csv, request.rowsBefore().orElse(0))))
+                    .orElseThrow(() -> malformed("Give the action 'csv' with the field 'csv', and nothing else."));
+        }
+        if (request.items().isPresent() == request.filter().isPresent()) {
+            throw malformed("Give either 'items' or 'filter'.");
+        }
+        if (request.filter().isPresent() && request.action().equals(KindWrite.CREATE)) {
+            throw malformed("A filter selects what exists. To create, give 'items'.");
+        }
+        return request.items().orElseGet(() -> matching(action.kind(), request, context));
+    }
 
-        private Command command(BulkRequest.Item item) {
-            ObjectNode body =
-                    item.body().or(request::body).map(ObjectNode::deepCopy).orElseGet(Json::object);
-            try {
-                if (table.isPresent()) {
-                    return upsert(table.get(), item.name(), body);
-                }
-                KindWrite write = kind.write(request.action());
-                if (write.doc().request().equals(EndpointDoc.Payload.NONE) && !body.isEmpty()) {
-                    throw HttpErrors.malformed("malformed_bulk", "'%s' takes no body.".formatted(request.action()));
-                }
-                String name = DisplayNames.normalized(item.name());
-                Command command = write.command()
-                        .apply(
-                                write.is(KindWrite.CREATE)
-                                        ? new WriteRequest("", body.put("name", name), write.flags(call))
-                                        : new WriteRequest(name, body, write.flags(call)));
-                OptionalLong revision = item.revision().map(OptionalLong::of).orElseGet(OptionalLong::empty);
-                return KindCommand.conditional(command, kind.type(), name, revision);
-            } catch (ProblemException refusal) {
-                return new KindCommand(kind.kind(), request.action(), _ -> {
-                    throw refusal;
-                });
+    /** The revisions keep a resource from being written if it changes after it has matched, or has been previewed. */
+    private List<BulkRequest.Item> matching(ResourceKind<?, ?> kind, BulkRequest request, CommandContext context) {
+        ViewContext views = new ViewContext(context.resources(), executor.live());
+        ListFilter filter = ListFilter.parse(request.filter().orElseThrow(), kind.view());
+        StoreView view = context.resources().view();
+        long newest = request.revision().orElse(Long.MAX_VALUE);
+        return lists.positions(views, kind.listed(), context.actor(), filter)
+                .flatMap(name -> specRow(view, kind.kind(), name).stream()
+                        .map(row -> new BulkRequest.Item(
+                                name, Optional.of(Math.min(row.modRevision(), newest)), Optional.empty())))
+                .toList();
+    }
+
+    private static Optional<StoreRow> specRow(StoreView view, Kind kind, String position) {
+        Optional<String> id = kind.named()
+                ? view.get(Key.nameRow(kind, position)).map(row -> new String(row.value(), StandardCharsets.UTF_8))
+                : Optional.of(position);
+        return id.flatMap(known -> view.get(new Key(kind, known).specRow()));
+    }
+
+    /** Stores the items under ids that a repeated request has too, so that it finds the same operation. */
+    private BulkResultView enqueue(
+            ApiCall call, BulkAction<?, ?> action, BulkRequest request, List<BulkRequest.Item> items) {
+        var key = new IdempotencyKey(
+                call.requestId(), Sha256Digests.sha256(call.idempotencyKey().body()), true);
+        List<List<BulkQueue.Batch>> groups = BulkQueue.groups(items, request.body());
+        Optional<String> operation = request.operation();
+        for (int i = 0; i < Math.max(1, groups.size()); i++) {
+            boolean last = i >= groups.size() - 1 && !request.more().orElse(false);
+            var command =
+                    new QueueBulkItems(queue, action, operation, groups.isEmpty() ? List.of() : groups.get(i), last);
+            CommandResult result =
+                    CommandExecutor.await(call, commands.run(call.caller().actor(), key.part("queue " + i), command));
+            operation = result.subject().map(Key::id);
+            // The filter now selects other resources, which do not continue those that are stored.
+            if (result.repeated() && request.filter().isPresent()) {
+                break;
             }
         }
+        Resources resources = executor.reader().local();
+        return BulkQueue.result(resources.view(), resources.find(CoreKinds.OPERATION, operation.orElseThrow()));
+    }
 
-        private Command upsert(SettingsTable columns, String name, ObjectNode cells) {
-            ViewContext views = new ViewContext(context.resources(), executor.live());
-            FieldChecks.name("name", name);
-            if (context.resources().view().get(Key.nameRow(kind.kind(), name)).isEmpty()) {
-                return kind.command(
-                        KindWrite.CREATE,
-                        WriteRequest.of(
-                                "", columns.request(cells, Json.object(), views).put("name", name)));
-            }
-            JsonNode view = Json.tree(views.of(context.actor().find(context.resources(), kind.type(), name)));
-            return kind.command(KindWrite.UPDATE, WriteRequest.of(name, columns.request(cells, view, views)));
-        }
-
-        private List<BulkResultView.Item> plan(CommandBatch batch) {
-            TransactionBuilder planned = batch.plan(context).builder();
-            Map<String, JsonNode> before = changedViews(batch);
-            dryRun.add(planned.conditions(), planned.changes());
-            Map<String, JsonNode> after = changedViews(batch);
-            return batch.results().stream()
-                    .map(item -> item.id()
-                            .map(before::get)
-                            .flatMap(old ->
-                                    item.id().map(after::get).map(next -> item.changing(PlanView.compare(old, next))))
-                            .orElse(item))
-                    .toList();
-        }
-
-        /** Returns, by id, the views of those resources that a batch changes and that existed before the request. */
-        private Map<String, JsonNode> changedViews(CommandBatch batch) {
-            ViewContext views = new ViewContext(context.resources(), executor.live());
-            return batch.results().stream()
-                    .filter(item -> item.outcome() == BulkResultView.Outcome.CHANGED)
-                    .flatMap(item -> item.id().stream())
-                    .distinct()
-                    .filter(id -> stored.get(new Key(kind.kind(), id).specRow()).isPresent())
-                    .flatMap(id -> context.resources().get(kind.type(), id).stream())
-                    .collect(Collectors.toMap(Resource::id, resource -> Json.tree(views.of(resource))));
-        }
-
-        private List<BulkResultView.Item> commit(CommandBatch batch, List<CommandBatch.Entry> entries) {
-            List<String> names = entries.stream().map(CommandBatch.Entry::name).toList();
-            // A repeated request may select other resources, so the names are part of a batch's id.
-            var key = new IdempotencyKey(call.requestId(), fingerprint, true).part(results.size() + names.toString());
-
-            try {
-                if (!CommandExecutor.await(
-                                call, commands.run(call.caller().actor(), key, batch, call.confirmsDataLoss()))
-                        .repeated()) {
-                    return batch.results();
-                }
-                return names.stream().map(BulkResultView.Item::repeated).toList();
-            } catch (ProblemException e) {
-                failed = true;
-                return names.stream()
-                        .map(name -> BulkResultView.Item.failed(name, e.problem()))
-                        .toList();
-            }
-        }
+    private static ProblemException malformed(String message) {
+        return HttpErrors.malformed("malformed_bulk", message);
     }
 }

@@ -5,6 +5,7 @@ import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.model.Key;
 import dev.covey.model.Problem;
+import dev.covey.model.cluster.OperationStatus;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,9 +13,27 @@ import java.util.Optional;
  * What a bulk request did, or in a dry run would do.
  *
  * @param failed The number of items whose outcome is neither 'changed' nor 'unchanged'.
- * @param items One for each resource, in the order of the request.
+ * @param waiting With background=true, the number of items that have no outcome yet, or that a dry run has not tried.
+ * @param items One for each resource, in the order of the request. An operation lists only those that were refused,
+ *     once it has ended, and at most 1,000 for each error code.
+ * @param revision In a dry run, the revision that it has read.
+ * @param operation What goes on in the background, if anything does.
  */
-record BulkResultView(int changed, int unchanged, int failed, List<Item> items) {
+record BulkResultView(
+        int changed,
+        int unchanged,
+        int failed,
+        int waiting,
+        List<Item> items,
+        @OmittedIfEmpty Optional<Long> revision,
+        @OmittedIfEmpty Optional<BulkOperationView> operation) {
+
+    /**
+     * The operation that makes a bulk change.
+     *
+     * @param result Its result, or why it has stopped; empty while it runs.
+     */
+    record BulkOperationView(String id, OperationStatus.State state, String result) {}
 
     /** How the write to one resource ended. */
     enum Outcome {
@@ -78,10 +97,11 @@ record BulkResultView(int changed, int unchanged, int failed, List<Item> items) 
         }
     }
 
-    static BulkResultView of(List<Item> items) {
+    static BulkResultView of(List<Item> items, int waiting, Optional<Long> revision) {
         int changed = count(items, Outcome.CHANGED);
         int unchanged = count(items, Outcome.UNCHANGED);
-        return new BulkResultView(changed, unchanged, items.size() - changed - unchanged, items);
+        return new BulkResultView(
+                changed, unchanged, items.size() - changed - unchanged, waiting, items, revision, Optional.empty());
     }
 
     private static int count(List<Item> items, Outcome outcome) {

@@ -21,7 +21,13 @@ import java.util.stream.Collectors;
  */
 final class CommandBatch implements Command {
 
-    /** Leaves room for the batch's own audit entry and the cluster time. */
+    /** How many entries a batch should have. */
+    static final int SIZE = 100;
+
+    /** Larger changes get one audit entry per batch, so that they do not displace the whole log. */
+    private static final int MAX_AUDITED_SINGLY = 1000;
+
+    /** Leaves room for the batch's own audit entry, the cluster time and the progress of an operation. */
     private static final int MAX_ROWS = StoreTransaction.MAX_CHANGES - 8;
 
     /**
@@ -38,11 +44,15 @@ final class CommandBatch implements Command {
     /**
      * Creates a batch of at least one entry.
      *
-     * @param auditsEach false to write one audit entry for the whole batch
+     * @param total the number of entries in all batches of the change
      */
-    CommandBatch(List<Entry> entries, boolean auditsEach) {
+    CommandBatch(List<Entry> entries, int total) {
         this.entries = entries;
-        this.auditsEach = auditsEach;
+        this.auditsEach = auditsEach(total);
+    }
+
+    static boolean auditsEach(int total) {
+        return total <= MAX_AUDITED_SINGLY;
     }
 
     @Override

@@ -23,7 +23,10 @@ record CsvPage(String csv, @OmittedIfEmpty Optional<String> next) {
         }
         Stream<List<String>> header = page.first() ? Stream.of(table.columns()) : Stream.empty();
         return new CsvPage(
-                CsvText.write(Stream.concat(header, page.items().stream().map(view -> table.row(view, page.views())))),
+                CsvText.write(Stream.concat(
+                        header,
+                        page.items().stream()
+                                .map(view -> table.row(view, page.views().resources())))),
                 page.next());
     }
 }

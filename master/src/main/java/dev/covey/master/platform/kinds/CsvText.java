@@ -38,7 +38,7 @@ final class CsvText {
     }
 
     /** Returns at most {@code limit} rows, all of the same length, or refuses the text. */
-    static List<List<String>> read(String text, char separator, int limit) {
+    static List<List<String>> read(String text, char separator, int limit, int rowsBefore) {
         List<List<String>> rows = new ArrayList<>();
         try (Stream<CsvRecord> records = CsvReader.builder().fieldSeparator(separator).ofCsvRecord(text).stream()) {
             records.limit(limit)
@@ -49,7 +49,7 @@ final class CsvText {
             throw HttpErrors.malformed(
                     "malformed_csv",
                     "Row %d has a misplaced quote, or another number of cells than the first row."
-                            .formatted(rows.size() + 1));
+                            .formatted(rowsBefore + rows.size() + 1));
         }
         // Otherwise the rest of the file would become one cell.
         if (text.chars().filter(c -> c == '"').count() % 2 != 0) {

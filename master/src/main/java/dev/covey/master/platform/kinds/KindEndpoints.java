@@ -11,6 +11,7 @@ import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandPreview;
 import dev.covey.master.platform.command.CommandRunner;
+import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.model.Kind;
@@ -40,10 +41,11 @@ public final class KindEndpoints {
     private final KindReferences references = new KindReferences(declared.values());
 
     /** Creates the one instance that a master needs. */
-    public KindEndpoints(CommandExecutor executor, ListHandler lists, CommandRunner commands, Clock clock) {
+    public KindEndpoints(
+            CommandExecutor executor, ListHandler lists, CommandRunner commands, StoreSealer seals, Clock clock) {
         this.executor = executor;
         this.lists = lists;
-        this.bulk = new BulkHandler(executor, commands, clock);
+        this.bulk = new BulkHandler(executor, lists, commands, new BulkQueue(seals), clock);
     }
 
     /** Returns the endpoints of a kind, followed by its hand-written ones. */
@@ -70,7 +72,7 @@ public final class KindEndpoints {
                 kind,
                 kind.path(),
                 EndpointDoc.pages(plural, "Lists %s%s.".formatted(plural, order), kind.view()),
-                call -> lists.of(call, kind.kind(), forCall.apply(call)::includes)));
+                call -> lists.of(call, forCall.apply(call).listed())));
         endpoints.add(read(
                 kind,
                 kind.itemPath(),
@@ -100,13 +102,17 @@ public final class KindEndpoints {
                                         "Lists %s as CSV, which the bulk action 'csv' reads.".formatted(plural),
                                         CsvPage.class)
                                 .paged(),
-                        call -> lists.page(
-                                call, kind.kind(), forCall.apply(call)::includes, page -> CsvPage.of(table, page)))));
+                        call -> lists.page(call, forCall.apply(call).listed(), page -> CsvPage.of(table, page)))));
         if (kind.isOpenToResellers()) {
             endpoints.replaceAll(ApiEndpoint::forResellers);
         }
         endpoints.addAll(List.of(more));
         return endpoints;
+    }
+
+    /** Returns the endpoint that says how far a bulk operation has come. */
+    public ApiEndpoint bulkResults() {
+        return bulk.results();
     }
 
     /** Makes the command of a hand-written endpoint honour the declared references, as declared writes do. */
@@ -156,6 +162,10 @@ public final class KindEndpoints {
         return switch (verb) {
             case KindWrite.CREATE -> executor.create(call, write.command().apply(request("", write, call)));
             case KindWrite.DELETE -> delete(kind, command(kind, write, call), call);
+            case KindWrite.UPDATE -> {
+                Command update = command(kind, write, call);
+                yield executor.change(call, call.isDryRun() ? kind.withEffects(update, kind.target(call)) : update);
+            }
             default -> executor.change(call, command(kind, write, call));
         };
     }

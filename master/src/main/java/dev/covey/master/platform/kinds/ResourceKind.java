@@ -4,6 +4,7 @@ import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.PlanView;
 import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ResourceViews;
@@ -40,6 +41,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The declaration of a kind of resource. {@link KindEndpoints} serves it. A kind with {@link #columns} also gets
@@ -66,12 +68,14 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     private AccessLevel writers = AccessLevel.ADMIN;
     private Predicate<S> scope = _ -> true;
     private boolean live;
+    private boolean numerous;
     private boolean openToResellers;
     private Optional<WriteGuard> guard = Optional.empty();
     private Optional<SettingsTable> table = Optional.empty();
+    private BiFunction<Resource<S, T>, CommandContext, List<String>> updateEffects = (_, _) -> List.of();
     private String summary = "";
     private List<Column> columns = List.of();
-    private Optional<Class<? extends Record>> settings = Optional.empty();
+    private Optional<ResourceSettings<S, ?>> settings = Optional.empty();
     private Optional<BiFunction<Resource<S, T>, ViewContext, PlanView>> deletionPlan = Optional.empty();
 
     /** Plans a write to a resource that exists. */
@@ -158,6 +162,12 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
         return this;
     }
 
+    /** Lets its bulk requests run as operations, for which its product must have a {@link BulkJob}. */
+    public ResourceKind<S, T> numerous() {
+        numerous = true;
+        return this;
+    }
+
     /** Describes its commands in a sentence, and says what {@code list} and {@code show} print after the name. */
     public ResourceKind<S, T> columns(String sentence, Column... all) {
         summary = sentence;
@@ -203,7 +213,7 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
 
     /** Derives only {@code update} from a record of settings, for a kind whose resources come about otherwise. */
     public ResourceKind<S, T> updates(ResourceSettings<S, ?> rules, QueryParameter... flags) {
-        settings = Optional.of(rules.record());
+        settings = Optional.of(rules);
         return add(
                 new Verb(KindWrite.UPDATE, "Updates %s.".formatted(oneOfIt()), "is updated", "", false),
                 EndpointDoc.Payload.of(rules.record(), EndpointDoc.Shape.CHANGED_SETTINGS),
@@ -287,7 +297,7 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
      * @param keptIfEmpty the settings whose default is too generous for a cell that somebody has only left empty
      */
     public ResourceKind<S, T> csv(List<String> keptIfEmpty, String... shown) {
-        table = Optional.of(new SettingsTable(SettingField.of(settings.orElseThrow()), keptIfEmpty, List.of(shown)));
+        table = Optional.of(new SettingsTable(SettingField.of(settings().orElseThrow()), keptIfEmpty, List.of(shown)));
         return this;
     }
 
@@ -300,8 +310,12 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     /** Runs the step that comes before a write. */
     public void prepare(String verb, ApiCall call) {
         if (!call.isDryRun()) {
-            preparations.getOrDefault(verb, () -> {}).run();
+            prepare(verb);
         }
+    }
+
+    void prepare(String verb) {
+        preparations.getOrDefault(verb, () -> {}).run();
     }
 
     /** Has the command line say what to do after a creation. {@code %s} stands for the name. */
@@ -338,6 +352,12 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     /** Answers the dry run of a deletion with its consequences, instead of with the rows that it changes. */
     public ResourceKind<S, T> deletionPlan(BiFunction<Resource<S, T>, ViewContext, PlanView> plan) {
         deletionPlan = Optional.of(plan);
+        return this;
+    }
+
+    /** Adds sentences about other resources to the dry run of an update. They may be slow to find. */
+    public ResourceKind<S, T> updateEffects(BiFunction<Resource<S, T>, CommandContext, List<String>> effects) {
+        updateEffects = effects;
         return this;
     }
 
@@ -496,7 +516,32 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     }
 
     Optional<Class<? extends Record>> settings() {
-        return settings;
+        return settings.map(ResourceSettings::record);
+    }
+
+    /** Returns the settings and the labels of a resource. */
+    ObjectNode settingsOf(Resource<S, T> resource, Resources resources) {
+        return settings.orElseThrow().current(resource, resources);
+    }
+
+    ListHandler.ListedKind listed() {
+        return new ListHandler.ListedKind(kind(), view, this::includes);
+    }
+
+    /** Returns an update whose plan has the sentences of {@link #updateEffects}. */
+    Command withEffects(Command update, String target) {
+        return KindCommand.like(update, context -> {
+            CommandPlan plan = update.plan(context);
+            List<String> more = plan.builder().isEmpty()
+                    ? List.of()
+                    : updateEffects.apply(find(context.resources(), target), context);
+            return plan.withEffects(
+                    Stream.concat(plan.effects().stream(), more.stream()).toList());
+        });
+    }
+
+    boolean isNumerous() {
+        return numerous;
     }
 
     /** Returns the record that a write takes, unless it takes none or the settings. */
@@ -515,6 +560,7 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
                         .flatMap(write -> write.doc().parameters().stream()
                                 .map(flag -> new Flag(write.verb().name(), flag.name(), flag.description())))
                         .toList(),
-                List.copyOf(notes));
+                List.copyOf(notes),
+                numerous);
     }
 }

@@ -145,6 +145,12 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         });
     }
 
+    /** Returns the settings and the labels of a resource, as its view has them. */
+    ObjectNode current(Resource<S, ?> resource, Resources resources) {
+        return Json.tree(mapping.read(resource.spec(), resources))
+                .set("labels", Json.tree(resource.meta().labels()));
+    }
+
     Class<V> record() {
         return patcher.record();
     }

@@ -1,10 +1,10 @@
 package dev.covey.master.platform.kinds;
 
-import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.json.Json;
+import dev.covey.runtime.resource.Resources;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
@@ -27,6 +27,11 @@ record SettingsTable(List<SettingField> settings, List<String> keptIfEmpty, List
     static final String NAME = "name";
     private static final String LABELS = "labels";
 
+    /** The field of a view that names the settings for which an empty cell would bring back a default. */
+    private static final String LIFTED = "lifted";
+
+    private static final String NO_ITEMS = "[]";
+
     List<String> columns() {
         List<String> fields = settings.stream().map(SettingField::name).toList();
         return Stream.of(List.of(NAME), fields, List.of(LABELS), shown)
@@ -34,19 +39,38 @@ record SettingsTable(List<SettingField> settings, List<String> keptIfEmpty, List
                 .toList();
     }
 
-    List<String> row(Record view, ViewContext views) {
+    List<String> row(Record view, Resources resources) {
         JsonNode json = Json.tree(view);
-        return columns().stream().map(column -> cell(json, column, views)).toList();
+        List<String> lifted =
+                json.path(LIFTED).valueStream().map(JsonNode::asString).toList();
+        return columns().stream()
+                .map(column -> lifted.contains(column) ? none(column) : cell(json, column, resources))
+                .toList();
     }
 
-    private String cell(JsonNode view, String column, ViewContext views) {
+    private String none(String column) {
+        return switch (typeName(field(column).findFirst().orElseThrow().component())) {
+            case "List" -> NO_ITEMS;
+            case "Instant", "String" -> "never";
+            default -> "0";
+        };
+    }
+
+    private static String typeName(RecordComponent field) {
+        Class<?> type = field.getType() == Optional.class
+                ? (Class<?>) ((ParameterizedType) field.getGenericType()).getActualTypeArguments()[0]
+                : field.getType();
+        return type.getSimpleName();
+    }
+
+    private String cell(JsonNode view, String column, Resources resources) {
         JsonNode value = view.at("/" + column.replace('.', '/'));
         if (!value.isContainer()) {
-            return nameOf(column, value.asString(""), views);
+            return nameOf(column, value.asString(""), resources);
         }
         List<String> items = value.isArray()
                 ? value.valueStream()
-                        .map(item -> nameOf(column, item.asString(), views))
+                        .map(item -> nameOf(column, item.asString(), resources))
                         .toList()
                 : value.propertyStream()
                         .map(label -> label.getKey() + "=" + label.getValue().asString())
@@ -54,10 +78,10 @@ record SettingsTable(List<SettingField> settings, List<String> keptIfEmpty, List
         return items.isEmpty() ? "" : CsvText.write(Stream.of(items)).strip();
     }
 
-    private String nameOf(String column, String value, ViewContext views) {
+    private String nameOf(String column, String value, Resources resources) {
         return field(column)
                 .flatMap(field -> field.target().stream())
-                .map(kind -> views.name(kind.type(), value))
+                .map(kind -> resources.nameOf(kind.type(), value))
                 .filter(name -> !name.isEmpty())
                 .findFirst()
                 .orElse(value);
@@ -67,17 +91,22 @@ record SettingsTable(List<SettingField> settings, List<String> keptIfEmpty, List
         return settings.stream().filter(field -> field.name().equals(column));
     }
 
-    /** Reads a file into items whose bodies hold the cells as text, or refuses all of it. */
-    List<BulkRequest.Item> read(String file) {
+    /**
+     * Reads a file into items whose bodies hold the cells as text, or refuses all of it.
+     *
+     * @param rowsBefore the rows that a part of a file lacks after the names of the columns, for messages
+     */
+    List<BulkRequest.Item> read(String file, int rowsBefore) {
         String text = file.replaceFirst("^\uFEFF", "");
         // Spreadsheets write semicolons where the decimal mark is a comma.
         char separator = text.lines().limit(1).anyMatch(line -> line.contains(";")) ? ';' : ',';
-        List<List<String>> rows = CsvText.read(text, separator, BulkRequest.MAX_ITEMS + 2);
+        List<List<String>> rows = CsvText.read(text, separator, BulkRequest.MAX_ITEMS + 2, rowsBefore);
         FieldChecks.require(
                 !rows.isEmpty() && rows.getFirst().contains(NAME),
                 "csv",
                 "must start with a row of column names that includes 'name'.");
-        FieldChecks.require(rows.size() <= BulkRequest.MAX_ITEMS + 1, "csv", "can have at most 10,000 rows. Split it.");
+        FieldChecks.require(
+                rows.size() <= BulkRequest.MAX_ITEMS + 1, "csv", "can have at most 10,000 rows. Send it in parts.");
         List<String> header = rows.getFirst();
         for (String column : header) {
             if (!columns().contains(column)) {
@@ -95,7 +124,8 @@ record SettingsTable(List<SettingField> settings, List<String> keptIfEmpty, List
                 cells.put(header.get(i), row.get(i));
             }
             String name = DisplayNames.normalized(cells.remove(NAME).asString().strip());
-            FieldChecks.require(!items.containsKey(name), "csv", "repeats a name in row " + (items.size() + 2) + ".");
+            FieldChecks.require(
+                    !items.containsKey(name), "csv", "repeats a name in row " + (rowsBefore + items.size() + 2) + ".");
             items.put(name, new BulkRequest.Item(name, Optional.empty(), Optional.of(cells.without(shown))));
         }
         return List.copyOf(items.values());
@@ -106,11 +136,11 @@ record SettingsTable(List<SettingField> settings, List<String> keptIfEmpty, List
      *
      * @param view empty for a new resource
      */
-    ObjectNode request(ObjectNode cells, JsonNode view, ViewContext views) {
+    ObjectNode request(ObjectNode cells, JsonNode view, Resources resources) {
         ObjectNode request = Json.object();
         cells.forEachEntry((column, cell) -> {
             String text = cell.asString();
-            if (!text.equals(cell(view, column, views)) && !(text.isEmpty() && keptIfEmpty.contains(column))) {
+            if (!text.equals(cell(view, column, resources)) && !(text.isEmpty() && keptIfEmpty.contains(column))) {
                 request.set(
                         column,
                         field(column)
@@ -128,12 +158,12 @@ record SettingsTable(List<SettingField> settings, List<String> keptIfEmpty, List
         if (text.isEmpty()) {
             return nodes.nullNode();
         }
-        Class<?> type = field.getType() == Optional.class
-                ? (Class<?>) ((ParameterizedType) field.getGenericType()).getActualTypeArguments()[0]
-                : field.getType();
-        return switch (type.getSimpleName()) {
+        return switch (typeName(field)) {
             case "List" ->
-                nodes.arrayNode().addAll(items(text).map(nodes::stringNode).toList());
+                nodes.arrayNode()
+                        .addAll(items(text.equals(NO_ITEMS) ? "" : text)
+                                .map(nodes::stringNode)
+                                .toList());
             case "boolean", "Boolean" ->
                 text.matches("(?i)true|false") ? nodes.booleanNode(Boolean.parseBoolean(text)) : nodes.stringNode(text);
             case "int", "Integer", "long", "Long" ->
@@ -157,7 +187,7 @@ record SettingsTable(List<SettingField> settings, List<String> keptIfEmpty, List
     }
 
     private static Stream<String> items(String cell) {
-        return CsvText.read(cell, ',', BulkRequest.MAX_ITEMS).stream()
+        return CsvText.read(cell, ',', BulkRequest.MAX_ITEMS, 0).stream()
                 .flatMap(List::stream)
                 .map(String::strip);
     }

@@ -56,8 +56,13 @@ public record JobCommandRunner(CommandRunner commands) {
      *     resumed
      */
     public void run(JobContext context, String step, Command command) throws InterruptedException {
+        run(context, new CommandActor(context.spec().actor(), AccessRole.ADMIN), step, command);
+    }
+
+    /** Like {@link #run(JobContext, String, Command)}, within the rights of an actor. */
+    public void run(JobContext context, CommandActor actor, String step, Command command) throws InterruptedException {
         String id = "%s %d %s".formatted(context.operation(), context.spec().attempt(), step);
-        CommandActor actor = new CommandActor(context.spec().actor(), AccessRole.ADMIN);
+
         IdempotencyKey key = new IdempotencyKey(id, id.getBytes(StandardCharsets.UTF_8));
         for (int tries = 1; ; tries++) {
             try {

@@ -8,6 +8,7 @@ import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a user keeps from another panel.
@@ -40,6 +41,7 @@ public record ImportedView(
             StoreView view = context.resources().view();
             Optional<Instant> link = ImportedUse.LINK.last(view, user);
             Optional<Instant> secret = ImportedUse.SECRET.last(view, user);
+            Stream.of(link, secret).flatMap(Optional::stream).forEach(used -> context.changesAt(used.plus(RECENT)));
             Instant since = context.live().time().instant().minus(RECENT);
             return new ImportedView(
                     context.name(VpnKinds.PANEL, account.panel()),

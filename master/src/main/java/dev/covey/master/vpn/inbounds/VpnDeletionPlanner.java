@@ -41,6 +41,12 @@ public record VpnDeletionPlanner(Resources resources, ClusterMetrics metrics) {
         if (users > 0) {
             effects.add(PluralForms.count(users, "user") + " may use this route only and will be left with none.");
         }
+        resources.stream(VpnKinds.PLAN)
+                .filter(plan -> plan.spec().routes().contains(route.id()))
+                .forEach(plan -> effects.add((plan.spec().routes().size() == 1
+                                ? "Plan '%s' has no other route, so its new users get no server."
+                                : "Plan '%s' loses this route.")
+                        .formatted(plan.name())));
         resources.stream(VpnKinds.EXIT)
                 .filter(exit -> exit.spec().settings().routes().equals(List.of(route.id())))
                 .forEach(exit -> effects.add(

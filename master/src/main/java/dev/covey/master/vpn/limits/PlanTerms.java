@@ -15,6 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,6 +58,39 @@ public final class PlanTerms {
         return SHARED.stream()
                 .filter(field ->
                         !own.path(field).toString().equals(terms.path(field).toString()));
+    }
+
+    /** Returns the settings that a user's plan limits, and that are unlimited for the user. */
+    public static List<String> lifted(UserSpec user) {
+        UserSettings own = user.settings();
+        return user.planTerms().stream()
+                .flatMap(plan -> Stream.of(
+                        Map.entry(LIMIT, plan.dataLimitBytes() > 0 && own.dataLimitBytes() == 0),
+                        Map.entry(
+                                EXPIRY,
+                                plan.durationSeconds() > 0
+                                        && own.expiresAt().isEmpty()
+                                        && own.holdSeconds().isEmpty()),
+                        Map.entry(
+                                "reset", plan.reset().isPresent() && own.reset().isEmpty()),
+                        Map.entry(
+                                "routes",
+                                !plan.routes().isEmpty() && own.routes().isEmpty()),
+                        Map.entry(
+                                "deviceLimit",
+                                plan.deviceLimit().isPresent()
+                                        && own.deviceLimit().isEmpty()),
+                        Map.entry(
+                                "addressLimit",
+                                plan.addressLimit().isPresent()
+                                        && own.addressLimit().isEmpty()),
+                        Map.entry(
+                                "speedLimitMbps",
+                                plan.speedLimitMbps().isPresent()
+                                        && own.speedLimitMbps().isEmpty())))
+                .filter(Map.Entry::getValue)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Returns what a user has apart from the plan. */

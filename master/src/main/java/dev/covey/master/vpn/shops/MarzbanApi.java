@@ -8,6 +8,7 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.http.RequestTarget;
+import dev.covey.master.vpn.users.UserKind.UserView;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.UserStatus;
 import dev.covey.model.vpn.VpnKinds;
@@ -25,10 +26,10 @@ import tools.jackson.databind.node.ObjectNode;
 record MarzbanApi(ShopCalls calls) implements PanelApi {
     private static final String ADMIN = "/api/admin";
     private static final String ONE = "/api/user/{user}";
-    private static final Map<String, Comparator<ShopUser>> ORDERS = Map.of(
-            "username", Comparator.comparing(user -> user.resource().name()),
-            "created_at", Comparator.comparingLong(user -> user.spec().number()),
-            "used_traffic", Comparator.comparingLong(ShopUser::usedBytes),
+    private static final Map<String, Comparator<UserView>> ORDERS = Map.of(
+            "username", Comparator.comparing(user -> user.header().name()),
+            "created_at", Comparator.comparingLong(UserView::number),
+            "used_traffic", Comparator.comparingLong(user -> Math.max(0, user.usedBytes() - user.topUpBytes())),
             "data_limit", Comparator.comparingLong(user -> user.settings().dataLimitBytes()),
             "expire", Comparator.comparing(user -> user.settings().expiresAt().orElse(Instant.MIN)));
 
@@ -124,23 +125,23 @@ record MarzbanApi(ShopCalls calls) implements PanelApi {
         Map<String, String> query = ShopCalls.query(call, "offset", "limit", "username", "search", "status", "sort");
         String search = query.getOrDefault("search", "").toLowerCase(Locale.ROOT);
         String sort = query.getOrDefault("sort", "created_at");
-        Comparator<ShopUser> order = Optional.ofNullable(ORDERS.get(sort.replaceFirst("^-", "")))
+        Comparator<UserView> order = Optional.ofNullable(ORDERS.get(sort.replaceFirst("^-", "")))
                 .orElseThrow(() -> HttpErrors.unknownName("field", sort, ORDERS.keySet()))
-                .thenComparingLong(user -> user.spec().number());
-        List<ShopUser> found = calls.all(call)
+                .thenComparingLong(UserView::number);
+        List<UserView> found = calls.all(call)
                 .filter(user ->
-                        !query.containsKey("username") || user.resource().name().equals(query.get("username")))
+                        !query.containsKey("username") || user.header().name().equals(query.get("username")))
                 .filter(user -> !query.containsKey("status")
-                        || MarzbanUser.status(user.state()).equals(query.get("status")))
+                        || MarzbanUser.status(user.status().state()).equals(query.get("status")))
                 .filter(user -> search.isEmpty()
-                        || (user.resource().name() + "\n" + user.settings().note())
+                        || (user.header().name() + "\n" + user.settings().note())
                                 .toLowerCase(Locale.ROOT)
                                 .contains(search))
                 .sorted(sort.startsWith("-") ? order.reversed() : order)
                 .toList();
-        List<ObjectNode> page = found.stream()
-                .skip(ShopCalls.number(query, "offset", 0))
-                .limit(ShopCalls.number(query, "limit", Long.MAX_VALUE))
+        List<ObjectNode> page = calls.usersOf(found.stream()
+                        .skip(ShopCalls.number(query, "offset", 0))
+                        .limit(ShopCalls.number(query, "limit", Long.MAX_VALUE)))
                 .map(user -> MarzbanUser.of(user, calls.links(user)))
                 .toList();
         return Map.of("users", page, "total", found.size());

@@ -7,6 +7,7 @@ import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.vpn.devices.DeviceEndpoints;
 import dev.covey.master.vpn.devices.UserDevices;
+import dev.covey.master.vpn.users.UserKind.UserView;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.RouteStatus;
@@ -119,8 +120,9 @@ record RemnawaveApi(ShopCalls calls) implements PanelApi {
         return response(RemnawaveUser.of(user, calls.handOut(user).subscriptionUrl()));
     }
 
-    private List<ObjectNode> listed(Stream<ShopUser> users) {
-        return users.map(user -> RemnawaveUser.of(user, calls.links(user).subscriptionUrl()))
+    private List<ObjectNode> listed(Stream<UserView> users) {
+        return calls.usersOf(users)
+                .map(user -> RemnawaveUser.of(user, calls.links(user).subscriptionUrl()))
                 .toList();
     }
 
@@ -137,8 +139,7 @@ record RemnawaveApi(ShopCalls calls) implements PanelApi {
             return calls.find(call, id);
         }
         long number = Long.parseLong(id);
-        return calls.all(call)
-                .filter(user -> RemnawaveUser.id(user) == number)
+        return calls.usersOf(calls.all(call).filter(user -> RemnawaveUser.id(user.number()) == number))
                 .findAny()
                 .orElseThrow(ShopCalls::noSuchUser);
     }
@@ -177,21 +178,20 @@ record RemnawaveApi(ShopCalls calls) implements PanelApi {
     }
 
     /** Returns the users who pass the filters in a query, oldest first. */
-    private Stream<ShopUser> matching(ApiCall call, Map<String, String> query) {
+    private Stream<UserView> matching(ApiCall call, Map<String, String> query) {
         Optional<Long> telegramId =
                 Optional.of(ShopCalls.number(query, "telegramId", -1)).filter(id -> id >= 0);
         List<String> labels =
                 RemnawaveUser.LABELS.stream().filter(query::containsKey).toList();
         return calls.all(call)
-                .filter(user -> telegramId.isEmpty()
-                        || user.spec().settings().telegramId().equals(telegramId))
+                .filter(user ->
+                        telegramId.isEmpty() || user.settings().telegramId().equals(telegramId))
                 .filter(user -> labels.stream()
                         .allMatch(label -> Objects.equals(
-                                query.get(label),
-                                user.resource().meta().labels().get(label))))
+                                query.get(label), user.header().labels().get(label))))
                 .filter(user -> !query.containsKey("status")
-                        || RemnawaveUser.status(user).equals(query.get("status")))
-                .sorted(Comparator.comparingLong(RemnawaveUser::id));
+                        || RemnawaveUser.status(user.status().state()).equals(query.get("status")))
+                .sorted(Comparator.comparingLong(UserView::number));
     }
 
     private static long size(Map<String, String> query, long usual) {
@@ -202,7 +202,7 @@ record RemnawaveApi(ShopCalls calls) implements PanelApi {
 
     private Object page(ApiCall call) {
         Map<String, String> query = ShopCalls.query(call, "start", "size");
-        List<ShopUser> all = matching(call, query).toList();
+        List<UserView> all = matching(call, query).toList();
         return Map.of(
                 "total",
                 all.size(),
@@ -214,14 +214,19 @@ record RemnawaveApi(ShopCalls calls) implements PanelApi {
         Map<String, String> query = ShopCalls.query(call, "cursor", "size", "status", "telegramId", "email", "tag");
         long after = ShopCalls.number(query, "cursor", 0);
         long size = size(query, 250);
-        List<ShopUser> found = matching(call, query)
-                .filter(user -> RemnawaveUser.id(user) > after)
+        List<UserView> found = matching(call, query)
+                .filter(user -> RemnawaveUser.id(user.number()) > after)
                 .limit(size + 1)
                 .toList();
         boolean more = found.size() > size;
         ObjectNode json = Json.object()
                 .put("hasMore", more)
-                .put("nextCursor", more ? String.valueOf(RemnawaveUser.id(found.get(found.size() - 2))) : null);
+                .put(
+                        "nextCursor",
+                        more
+                                ? String.valueOf(RemnawaveUser.id(
+                                        found.get(found.size() - 2).number()))
+                                : null);
         json.putArray("users").addAll(listed(found.stream().limit(size)));
         return json;
     }

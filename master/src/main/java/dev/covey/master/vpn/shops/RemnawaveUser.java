@@ -35,11 +35,14 @@ final class RemnawaveUser {
     private RemnawaveUser() {}
 
     static long id(ShopUser user) {
-        return FIRST_ID + user.spec().number();
+        return id(user.spec().number());
     }
 
-    static String status(ShopUser user) {
-        UserStatus.State state = user.state();
+    static long id(long number) {
+        return FIRST_ID + number;
+    }
+
+    static String status(UserStatus.State state) {
         return state.allowsAccess() ? "ACTIVE" : state.name();
     }
 
@@ -52,7 +55,7 @@ final class RemnawaveUser {
                 .put("username", meta.name())
                 .put("shortUuid", subscriptionUrl.substring(subscriptionUrl.lastIndexOf('/') + 1))
                 .put("subscriptionUrl", subscriptionUrl)
-                .put("status", status(user))
+                .put("status", status(user.state()))
                 .put("trafficLimitBytes", settings.dataLimitBytes())
                 .put(ResetNames.REMNAWAVE.field(), ResetNames.REMNAWAVE.of(user))
                 .put(

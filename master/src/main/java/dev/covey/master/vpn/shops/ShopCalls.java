@@ -5,6 +5,7 @@ import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ListFilter;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
@@ -15,6 +16,8 @@ import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.master.vpn.addresses.FetchRecorder;
 import dev.covey.master.vpn.subscription.SubscriptionService;
 import dev.covey.master.vpn.subscription.UserLinks;
+import dev.covey.master.vpn.users.UserKind.UserView;
+import dev.covey.master.vpn.users.UserLists;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -35,6 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record ShopCalls(
         CommandExecutor executor,
         ResourceKind<UserSpec, UserStatus> users,
+        UserLists lists,
         SubscriptionService subscriptions,
         FetchRecorder fetches) {
     /** Every answer about a user has the subscription URL, so it needs the role that sees those. */
@@ -91,12 +95,17 @@ public record ShopCalls(
         return executor.reading(call).resources();
     }
 
-    /** Returns the users whom the caller sees, in no order. */
-    Stream<ShopUser> all(ApiCall call) {
-        Resources resources = resources(call);
+    /** Returns the views of the users whom the caller sees, by name. */
+    Stream<UserView> all(ApiCall call) {
+        return lists.all(resources(call), call.caller().actor(), ListFilter.NONE);
+    }
+
+    /** Returns the users of some views, unless they were deleted since. */
+    Stream<ShopUser> usersOf(Stream<UserView> views) {
+        Resources resources = executor.reader().local();
         Instant now = executor.live().time().instant();
-        return resources.stream(VpnKinds.USER)
-                .filter(call.caller().actor()::sees)
+        return views.flatMap(view ->
+                        resources.getIfReadable(VpnKinds.USER, view.header().id()).stream())
                 .map(user -> new ShopUser(user, resources, now));
     }
 

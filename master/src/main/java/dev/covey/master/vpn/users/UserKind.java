@@ -2,6 +2,7 @@ package dev.covey.master.vpn.users;
 
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.SearchedFields;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.auth.SecretIndex;
 import dev.covey.master.platform.command.CommandPlan;
@@ -28,6 +29,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.ValueFormat;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.TrashSpec;
+import dev.covey.model.cluster.access.ResellerVisible;
 import dev.covey.model.vpn.UserAllowance;
 import dev.covey.model.vpn.UserSettings;
 import dev.covey.model.vpn.UserSpec;
@@ -63,6 +65,7 @@ public final class UserKind {
         return ResourceKind.of(VpnKinds.USER, UserView.class, UserView::of)
                 .writtenBy(AccessLevel.SUPPORT)
                 .live()
+                .numerous()
                 .openToResellers()
                 .guardedBy(UserOwnership::guard)
                 .refersTo(VpnKinds.PLAN, user -> user.settings().plan().orElse(""))
@@ -175,15 +178,18 @@ public final class UserKind {
      *
      * @param addedBytes The part of the data limit that was bought for every period, and stays with another plan.
      * @param topUpBytes What the user may use on top of the data limit, until the usage is next reset.
+     * @param lifted The settings that the plan limits, and that are unlimited for this user.
      * @param fetchedFrom The address at which the user last fetched the subscription, without the token.
      * @param refusals The last refusal for each reason, newest first.
      */
+    @SearchedFields({"name", "note", "planName", "ownerName", "telegramId"})
     public record UserView(
             @FlattenedFields ResourceHeader header,
             long number,
             @FlattenedFields UserSettings settings,
             long addedBytes,
             long topUpBytes,
+            List<String> lifted,
             long usedBytes,
             long upBytes,
             long downBytes,
@@ -196,7 +202,13 @@ public final class UserKind {
             @OmittedIfEmpty Optional<LastConnectionView> lastConnection,
             List<UserRefusal> refusals,
             @OmittedIfEmpty Optional<ImportedView> imported,
-            UserStatusView status) {
+            UserStatusView status)
+            implements ResellerVisible {
+
+        @Override
+        public boolean isVisibleTo(String reseller) {
+            return settings.owner().equals(Optional.of(reseller));
+        }
 
         /** Builds the view of a stored resource. */
         public static UserView of(Resource<?, ?> resource, UserSpec spec, ViewContext context) {
@@ -209,13 +221,14 @@ public final class UserKind {
                     spec.settings(),
                     spec.allowance().map(UserAllowance::addedBytes).orElse(0L),
                     spec.topUpBytes(),
+                    PlanTerms.lifted(spec),
                     counter.used(spec.usedOffsetBytes()),
                     counter.up(),
                     counter.down(),
                     RouteKind.names(spec.settings().routes(), context),
                     spec.settings().plan().map(id -> context.name(VpnKinds.PLAN, id)),
                     spec.settings().owner().map(id -> context.name(CoreKinds.ADMIN, id)),
-                    context.onlineUsers().contains(spec.number()) ? 1 : 0,
+                    context.isOnline(spec.number()) ? 1 : 0,
                     fetch.map(last -> last.address().url()),
                     fetch.map(last -> new LastFetchView(last.at(), last.app().orElse(""))),
                     counter.last()
@@ -230,6 +243,7 @@ public final class UserKind {
                 Resource<?, ?> resource, UserSpec spec, UsageCounter counter, ViewContext context) {
             Instant now = context.live().time().instant();
             UserStatus.State state = stateOf(spec, counter, context.resources().view(), now);
+            spec.settings().expiresAt().ifPresent(context::changesAt);
             Optional<UserStatus> stored = resource.status().map(UserStatus.class::cast);
             Instant since = stored.map(old -> old.state() == state ? old.since() : now)
                     .orElse(resource.meta().createdAt());

@@ -54,6 +54,7 @@ final class ListFilterTest {
             routeNames=eu                         | ben
             routes=eu                             | ben
             routes!=eu                            | anna cleo dan
+            any~B                                 | anna ben
             name~AN                               | anna dan
             note=a\\, b                           | anna
             """)
@@ -79,8 +80,23 @@ final class ListFilterTest {
     }
 
     @Test
-    void datesAreSortedByTime() {
-        assertThat(list("sort", "expiresAt").json().findValuesAsString("name")).endsWith("cleo", "ben");
+    void datesAreSortedByTimeAndMissingOnesComeLast() {
+        assertThat(list("sort", "expiresAt").json().findValuesAsString("name"))
+                .containsExactly("cleo", "ben", "anna", "dan");
+        assertThat(list("sort", "-expiresAt").json().findValuesAsString("name"))
+                .containsExactly("ben", "cleo", "anna", "dan");
+    }
+
+    @Test
+    void aSearchLeavesOutIdsAndCountsFollowTheFilter() {
+        String id = root.get(SELF + "/users/anna").json().path("id").asString();
+
+        assertThat(list("filter", "number=1|3").json().findValuesAsString("name"))
+                .containsExactly("anna", "cleo");
+        assertThat(list("filter", "any~" + id.substring(0, 8)).json().path("items"))
+                .isEmpty();
+        assertThat(root.get(SELF + "/user-counts?filter=dataLimitBytes=1000").text())
+                .isEqualTo("{\"total\":2,\"online\":0,\"states\":{\"active\":1,\"disabled\":1}}");
     }
 
     @Test

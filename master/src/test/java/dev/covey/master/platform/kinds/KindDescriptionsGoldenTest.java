@@ -67,8 +67,8 @@ final class KindDescriptionsGoldenTest {
     /** These commands are written by hand. Only their options are derived, and the groups of those in the help. */
     private static void checkElastic(String command, Class<?> settings) throws IOException {
         List<SettingField> fields = SettingField.of(settings);
-        ObjectNode description =
-                Json.tree(new KindDescription("", List.of(), options(fields, ""), List.of(), List.of(), List.of()));
+        ObjectNode description = Json.tree(
+                new KindDescription("", List.of(), options(fields, ""), List.of(), List.of(), List.of(), false));
         ArrayNode groups = description.putArray("groups");
         for (ElasticOptionGroup group : ElasticOptionGroup.values()) {
             ArrayNode names = groups.addObject().put("heading", group.heading()).putArray("fields");
@@ -168,7 +168,8 @@ final class KindDescriptionsGoldenTest {
                 options.stream().distinct().toList(),
                 verbs,
                 declared.flags(),
-                declared.notes());
+                declared.notes(),
+                declared.numerous());
     }
 
     private static Stream<RecordComponent> fields(ResourceKind<?, ?> kind, String verb) {

@@ -78,6 +78,27 @@ final class UserTableTest {
     }
 
     @Test
+    void whatWasLiftedFromAPlanStaysLiftedAfterAnExportAndAnImport() {
+        root.post(SELF + "/routes", Json.text(Map.of("name", "eu")));
+        root.post(SELF + "/plans", """
+            {"name":"month","dataLimitBytes":50,"durationSeconds":86400,"deviceLimit":2,"reset":"monthly","routes":["eu"]}""");
+        root.post(USERS, """
+            {"name":"vip","plan":"month","dataLimitBytes":0,"expiresAt":null,"deviceLimit":0,"reset":"never","routes":[]}""");
+        String file = export();
+        assertThat(load(file, "").path("unchanged").asInt()).isEqualTo(1);
+        toAll("delete", Map.of(), "");
+
+        load(file, "");
+
+        assertThat(root.get(USERS + "/vip").json().path("lifted").valueStream().map(JsonNode::asString))
+                .containsExactly("dataLimitBytes", "expiresAt", "reset", "routes", "deviceLimit");
+        assertThat(root.patch(SELF + "/plans/month?plan=true", "{\"dataLimitBytes\":60}")
+                        .text())
+                .contains("1 user follows this plan");
+        assertThat(root.delete(SELF + "/routes/eu?plan=true").text()).contains("Plan 'month' has no other route");
+    }
+
+    @Test
     void aSpreadsheetsFileChangesOnlyItsColumnsAndABadRowOnlyItself() {
         load("name,note,dataLimitBytes\nanna,kept,5", "");
         String file = "\uFEFFname;enabled;dataLimitBytes\r\nanna;FALSE;\r\nben;;5E+10\r\ncleo;;7\r\n";

@@ -75,7 +75,7 @@ final class ResellersTest {
     @Test
     void everyEndpointIsRefusedUnlessItIsListedHere() {
         String open =
-                "GET ~/(watch|time|(plans|routes|trash)(/x)?)|.* ~/trash/x(:restore|/matches)|.* ~/users(:bulk|:csv|/x.*)?|.* /v1/session.*";
+                "GET ~/(watch|time|(plans|routes|trash)(/x)?)|.* ~/operations(:bulk|/x(:cancel|:retry|/results)?)?|.* ~/trash/x(:restore|/matches)|.* ~/user-counts|.* ~/users(:bulk|:csv|/x.*)?|.* /v1/session.*";
         new ResourceSeeder(fixture.store)
                 .create(
                         "x",
