@@ -85,16 +85,8 @@ record ImportClient(ApiClient api, boolean plan, Optional<ImportClaim> claim) {
         return api.list(SELF + "/" + plural).path("items").valueStream().toList();
     }
 
-    /** Reads one page at a time, because all users at once may not fit into memory. */
     void forEachUser(Consumer<JsonNode> action) {
-        String next = "";
-        do {
-            JsonNode page = api.get(SELF + "/users?limit=" + MAX_ITEMS
-                            + (next.isEmpty() ? "" : "&continue=" + ApiClient.encodeSegment(next)))
-                    .json();
-            page.path("items").forEach(action);
-            next = page.path("continue").asString("");
-        } while (!next.isEmpty());
+        var _ = api.forEach(SELF + "/users", action);
     }
 
     void create(String path, ObjectNode body) {

@@ -3,6 +3,7 @@ package dev.covey.importer;
 import dev.covey.importer.panel.ImportNote;
 import dev.covey.importer.panel.PanelUser;
 import dev.covey.model.DisplayNames;
+import dev.covey.model.PluralForms;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.ImportReport.ImportOutcome;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ final class UserTransfer {
     private final FreeNames names = new FreeNames();
     private final Map<String, String> namesById = new TreeMap<>();
     private final Set<String> markedIds = new HashSet<>();
+    private long othersWithAllRoutes;
 
     /** Reads the cluster's users; writes nothing. */
     UserTransfer(ImportClient client, String panel) {
@@ -50,10 +52,21 @@ final class UserTransfer {
             if (user.path("labels").has(DELETED_LABEL)) {
                 markedIds.add(id);
             }
+        } else if (user.path("routes").isEmpty()) {
+            othersWithAllRoutes++;
         }
     }
 
     void run(List<PanelUser> users, Map<String, InboundImport.Target> targets, RouteImport routes) {
+        if (othersWithAllRoutes > 0 && !targets.isEmpty()) {
+            notes.add(
+                    ImportNote.changed(
+                            PluralForms.count(
+                                            othersWithAllRoutes,
+                                            "user of this cluster may",
+                                            "users of this cluster may")
+                                    + " use all routes, and so also the imported servers. To prevent that, name their routes."));
+        }
         var translator = new UserTranslator(panel, targets, routes, resellers(users));
         client.bulk("users", "import", users.stream().flatMap(user -> write(user, translator).stream()));
         List<ImportClient.Write> marks = new ArrayList<>();

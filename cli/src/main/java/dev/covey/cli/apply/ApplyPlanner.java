@@ -9,10 +9,14 @@ import dev.covey.cli.output.CellFormatter;
 import dev.covey.model.ProblemException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -44,11 +48,20 @@ final class ApplyPlanner {
     List<PlannedChange> plan(List<ResourceManifest> manifests, boolean prune, boolean resend) {
         ReferenceCheck references = new ReferenceCheck(inventory, manifests, prune);
         List<PlannedChange> changes = new ArrayList<>();
+        boolean batchesUsers = UserBatch.suits(manifests.stream().map(ResourceManifest::kind));
+        Map<String, ResourceManifest> untriedUsers = new HashMap<>();
         for (ResourceManifest manifest : manifests.stream()
                 .sorted(Comparator.comparing(ResourceManifest::kind))
                 .toList()) {
             int before = errors.count();
             Set<String> pending = references.check(manifest, errors);
+            if (batchesUsers && manifest.kind() == DeclaredKind.USER) {
+                compare(manifest, resend).ifPresent(changes::add);
+                if (errors.count() == before && pending.isEmpty()) {
+                    untriedUsers.put(manifest.name(), manifest);
+                }
+                continue;
+            }
             compare(manifest, resend)
                     .map(new SealedComparison(inventory)::narrowed)
                     .map(change -> errors.count() == before ? tried(manifest, change, pending) : untried(change))
@@ -59,6 +72,7 @@ final class ApplyPlanner {
                         anyCreated |= change.action() instanceof PlannedChange.Create;
                     });
         }
+        tryUsers(changes, untriedUsers);
         if (references.prunes(DeclaredKind.ADMIN) && manifests.stream().noneMatch(this::isFullAdministrator)) {
             errors.add("--prune", "The files must declare an administrator with the role 'admin', or none at all.");
         }
@@ -70,6 +84,35 @@ final class ApplyPlanner {
             }
         }
         return changes;
+    }
+
+    /** Sends the changes to some users as dry runs, and marks those that change nothing. */
+    private void tryUsers(List<PlannedChange> changes, Map<String, ResourceManifest> users) {
+        Predicate<PlannedChange> wanted =
+                change -> change.kind() == DeclaredKind.USER && change.writes() && users.containsKey(change.name());
+        Map<String, Api.BulkResult.Item> results;
+        try {
+            results = new UserBatch(
+                            inventory.client(), changes.stream().filter(wanted).toList())
+                    .send(true);
+        } catch (CliException e) {
+            if (e.exit() == ExitCode.FORBIDDEN) {
+                return;
+            }
+            throw e;
+        }
+        changes.replaceAll(change -> {
+            if (!wanted.test(change)) {
+                return change;
+            }
+            Api.BulkResult.Item result = Objects.requireNonNull(results.get(change.name()));
+            UserBatch.refusal(result)
+                    .filter(refusal -> refusal.exit() != ExitCode.FORBIDDEN)
+                    .ifPresent(refusal -> refused(Objects.requireNonNull(users.get(change.name())), refusal));
+            return result.outcome().equals("unchanged")
+                    ? change.with(new PlannedChange.Unchanged(), List.of())
+                    : change;
+        });
     }
 
     private PlannedChange pullingAgain(ResourceManifest manifest, PlannedChange change) {
@@ -242,6 +285,10 @@ final class ApplyPlanner {
 
     private PlannedChange deletion(DeclaredKind kind, JsonNode view) {
         String name = Api.Resource.of(view).name();
+        if (kind == DeclaredKind.USER) {
+            // A user goes to the trash and takes nothing along, so a dry run would only cost time.
+            return new PlannedChange(kind, name, new PlannedChange.Delete(view), List.of(), List.of());
+        }
         List<String> effects;
         List<String> losses;
         try {

@@ -8,11 +8,14 @@ import dev.covey.model.DisplayNames;
 import dev.covey.model.guests.storage.ImageReference;
 import dev.covey.model.guests.storage.VolumeMount;
 import dev.covey.model.json.Json;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -23,6 +26,10 @@ final class ClusterInventory {
 
     private record Listing(Map<String, JsonNode> byName, Map<String, String> namesById) {}
 
+    /** Up to this many users are read one by one, which is cheaper than listing all. */
+    private static final int MAX_SINGLE_READS = 100;
+
+    private final Map<String, Optional<JsonNode>> singleUsers = new HashMap<>();
     private final ApiClient client;
     private final JsonNode document;
     private final Map<DeclaredKind, KindSchema> schemas = new HashMap<>();
@@ -51,7 +58,23 @@ final class ClusterInventory {
     }
 
     Optional<JsonNode> find(DeclaredKind kind, String name) {
+        if (kind == DeclaredKind.USER && !listings.containsKey(kind) && singleUsers.size() < MAX_SINGLE_READS) {
+            return singleUsers.computeIfAbsent(name, this::readUser);
+        }
         return Optional.ofNullable(all(kind).get(name));
+    }
+
+    private Optional<JsonNode> readUser(String name) {
+        try {
+            return Optional.of(client.get(DeclaredKind.USER.path() + "/" + ApiClient.encodeSegment(name))
+                            .json())
+                    .filter(view -> Api.Resource.of(view).name().equals(name));
+        } catch (CliException e) {
+            // Also a name that no path can hold is among the listed users or not.
+            return e.exit() == ExitCode.NOT_FOUND
+                    ? Optional.empty()
+                    : Optional.ofNullable(all(DeclaredKind.USER).get(name));
+        }
     }
 
     /** Returns whether the API pulls a cluster's image of this name, instead of using one that a user has created. */
@@ -105,14 +128,19 @@ final class ClusterInventory {
             JsonNode view = client.get(kind.readPath()).json().at(kind.section());
             return kind.isSet(view) ? List.of(view) : List.of();
         }
-        Api.ResourceList all = Api.ResourceList.of(client.list(kind.path()));
-        if (all.incomplete()) {
+        List<JsonNode> all = new ArrayList<>();
+        Set<String> kept = new HashSet<>(schema(kind).fields().keySet());
+        kept.addAll(List.of(
+                Api.Resource.ID, Api.Resource.NAME, Api.Resource.REVISION, Api.User.OWNER_NAME, Api.User.LIFTED));
+        // Hundreds of thousands of whole users would not fit into memory.
+        if (!client.forEach(
+                kind.path(), view -> all.add(kind == DeclaredKind.USER ? ((ObjectNode) view).retain(kept) : view))) {
             // An export without the resource would later prune it.
             throw new CliException(
                     ExitCode.CONFLICT,
                     "A resource of the kind '%s' is unreadable. See 'covey repair list'.".formatted(kind.word()));
         }
-        return all.itemsJson();
+        return all;
     }
 
     /** Returns the path of one resource. It has the id, so it never leads to a successor of the same name. */

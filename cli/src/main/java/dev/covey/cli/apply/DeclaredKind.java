@@ -32,6 +32,7 @@ final class DeclaredKind implements Comparable<DeclaredKind> {
     static final DeclaredKind SETTINGS = of("settings").orElseThrow();
     static final DeclaredKind NODE = of("node").orElseThrow();
     static final DeclaredKind ADMIN = of("admin").orElseThrow();
+    static final DeclaredKind USER = of("user").orElseThrow();
     static final DeclaredKind SECRET = of("secret").orElseThrow();
     static final DeclaredKind IMAGE = of("image").orElseThrow();
     static final DeclaredKind INSTANCE = of("instance").orElseThrow();

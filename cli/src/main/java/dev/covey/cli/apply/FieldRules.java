@@ -1,8 +1,10 @@
 package dev.covey.cli.apply;
 
 import dev.covey.cli.api.Api;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -52,6 +54,8 @@ final class FieldRules {
             Api.CreateClusterRequest.JOB,
             Api.Cluster.Counts.USERS);
 
+    private static final Map<String, Optional<DeclaredKind>> TARGETS = new ConcurrentHashMap<>();
+
     private FieldRules() {}
 
     /** Returns whether the value must come from the environment or a file. */
@@ -83,6 +87,10 @@ final class FieldRules {
 
     /** Returns the kind whose names or ids the field holds. A field that is named like a kind needs no entry. */
     static Optional<DeclaredKind> target(String field) {
+        return TARGETS.computeIfAbsent(field, FieldRules::findTarget);
+    }
+
+    private static Optional<DeclaredKind> findTarget(String field) {
         return switch (field) {
             case Api.CreateInboundRequest.HOPS,
                     Api.CreateInstanceRequest.PREFER,

@@ -46,6 +46,9 @@ final class InstanceRollout {
      */
     void start() {
         Api.Instance instance = await(each -> isSettled(each) || isFailing(each));
+        if (isFailing(instance)) {
+            giveUpAt = waiter.now().plus(GRACE); // All instances are started first, so they share this time.
+        }
         if (needsRestart(instance) && !instance.guest().vm()) {
             waiter.note(title, "Restarting with its new settings.");
             var _ = client.post(path + ":restart", Json.object());
@@ -119,11 +122,16 @@ final class InstanceRollout {
     }
 
     private static boolean isSettled(Api.Instance instance) {
-        return InstanceProgress.isSettled(instance, instance);
+        return isAtRest(instance) || InstanceProgress.isSettled(instance, instance);
+    }
+
+    /** One that should not run and never has is as declared, whether or not a worker has taken it. */
+    private static boolean isAtRest(Api.Instance instance) {
+        return !instance.running() && InstanceProgress.state(instance).equals("pending");
     }
 
     private static boolean isFailing(Api.Instance instance) {
-        return InstanceProgress.isStuck(instance, instance)
+        return (!isAtRest(instance) && InstanceProgress.isStuck(instance, instance))
                 || (isSettled(instance)
                         && InstanceProgress.hasExited(instance)
                         && instance.status().lastExit().code() != 0);

@@ -1,6 +1,7 @@
 package dev.covey.cli.apply;
 
 import dev.covey.cli.api.Api;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ final class KindSchema {
     private final List<WriteRequest> creates;
     private final Optional<WriteRequest> update;
     private final OpenApiSchema view;
+    private final Map<String, Optional<String>> pointers = new HashMap<>();
     private final Map<String, OpenApiSchema> fields = new LinkedHashMap<>();
 
     KindSchema(JsonNode document, DeclaredKind kind) {
@@ -94,8 +96,10 @@ final class KindSchema {
 
     /** Returns where a response shows the field, or nothing if the API never returns it. */
     Optional<String> pointer(String field) {
-        return kind.pointers(field).stream()
-                .filter(pointer -> view.at(pointer).exists())
-                .findFirst();
+        return pointers.computeIfAbsent(
+                field,
+                _ -> kind.pointers(field).stream()
+                        .filter(pointer -> view.at(pointer).exists())
+                        .findFirst());
     }
 }

@@ -43,6 +43,8 @@ public final class ManifestApplier {
         }
     }
 
+    private static final int USERS_AT_ONCE = 1000;
+
     private final ClusterInventory inventory;
     private final OutputPrinter output;
     private final ExternalValues external;
@@ -56,11 +58,9 @@ public final class ManifestApplier {
         this.external = new ExternalValues(options.environment(), files.projectFiles());
         ManifestErrors errors = new ManifestErrors();
 
-        for (ManifestReader.YamlDocument document : files.documents()) {
-            new ManifestBinder(document, errors, options.sizes())
-                    .bind(inventory::schema)
-                    .ifPresent(manifest -> add(manifests, manifest, errors));
-        }
+        files.forEachDocument(document -> new ManifestBinder(document, errors, options.sizes())
+                .bind(inventory::schema)
+                .ifPresent(manifest -> add(manifests, manifest, errors)));
         errors.requireNone(output);
         manifests.values().forEach(manifest -> external.noteVariables(manifest.fields()));
         this.changes = new ApplyPlanner(inventory, external, errors)
@@ -130,12 +130,19 @@ public final class ManifestApplier {
         var workloads = new WorkloadRollouts(inventory, waiter, ApplyReport.count(changes, "delete") > 0);
         List<ApplyExecutor.Outcome> done = new ArrayList<>();
         try {
-            for (PlannedChange planned : changes) {
+            boolean batchesUsers = UserBatch.suits(
+                    changes.stream().filter(PlannedChange::writes).map(PlannedChange::kind));
+            while (done.size() < changes.size()) {
+                PlannedChange planned = changes.get(done.size());
                 // Nothing is deleted after a failed deploy, and no wait uses up the time to confirm a firewall change.
                 boolean afterWorkloads =
                         planned.action() instanceof PlannedChange.Delete || planned.kind() == DeclaredKind.FIREWALL;
                 if (afterWorkloads) {
                     workloads.verify();
+                }
+                if (batchesUsers && planned.kind() == DeclaredKind.USER) {
+                    executeUsers(done);
+                    continue;
                 }
                 ApiClient client = planned.destroys().isEmpty() ? asking : confirmed;
                 done.add(execute(
@@ -156,6 +163,36 @@ public final class ManifestApplier {
                         .toList(),
                 projects,
                 false);
+    }
+
+    /** Makes the next changes, which are to users. If one is refused, the others of its batch are still made. */
+    private void executeUsers(List<ApplyExecutor.Outcome> done) {
+        boolean deletes = changes.get(done.size()).action() instanceof PlannedChange.Delete;
+        List<PlannedChange> batch = changes.subList(done.size(), changes.size()).stream()
+                .takeWhile(change -> change.kind() == DeclaredKind.USER
+                        && change.action() instanceof PlannedChange.Delete == deletes)
+                .limit(USERS_AT_ONCE)
+                .toList();
+        Map<String, Api.BulkResult.Item> results = new UserBatch(inventory.client(), batch).send(false);
+        List<CliException> refusals = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
+        for (PlannedChange change : batch) {
+            Optional.ofNullable(results.get(change.name()))
+                    .flatMap(UserBatch::refusal)
+                    .ifPresentOrElse(
+                            refusal -> refusals.add(
+                                    new CliException(refusal.exit(), change.title() + ": " + refusal.getMessage())),
+                            () -> {
+                                done.add(new ApplyExecutor.Outcome(change, Optional.empty()));
+                                lines.add(ApplyReport.result(change, Optional.empty()));
+                            });
+        }
+        if (!output.isMachineReadable()) {
+            output.lines(lines);
+        }
+        if (!refusals.isEmpty()) {
+            throw refusals.getFirst();
+        }
     }
 
     private ApplyExecutor.Outcome execute(PlannedChange change, ApplyExecutor executor) {
@@ -196,8 +233,7 @@ public final class ManifestApplier {
 
     private CliException stopped(CliException cause, List<ApplyExecutor.Outcome> done) {
         long made = done.stream().filter(each -> each.change().writes()).count();
-        long left =
-                changes.stream().skip(done.size()).filter(PlannedChange::writes).count();
+        long left = Math.max(0, changes.stream().filter(PlannedChange::writes).count() - made);
         String count = left == 0 ? "" : " Made %d of %d changes.".formatted(made, made + left);
         String advice = cause.exit() == ExitCode.UNAVAILABLE || cause.exit() == ExitCode.UNKNOWN
                 ? "Apply again to continue."

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -140,8 +141,25 @@ public final class ManifestExporter {
         if (kind.word().equals("exit")) {
             secretOfExit(manifest).ifPresent(field -> manifest.set(field, fromEnv("COVEY_EXIT_" + name + "_" + field)));
         }
+        if (kind == DeclaredKind.USER) {
+            // A field that is left out would follow the plan.
+            Api.User.of(view)
+                    .lifted()
+                    .forEach(field -> manifest.set(
+                            field,
+                            unlimited(Objects.requireNonNull(schema.fields().get(field)))));
+        }
         removeDerived(kind, manifest);
         return manifest;
+    }
+
+    private static JsonNode unlimited(OpenApiSchema field) {
+        JsonNodeFactory nodes = JsonNodeFactory.instance;
+        return switch (field.type()) {
+            case "integer" -> nodes.numberNode(0);
+            case "array" -> nodes.arrayNode();
+            default -> field.isDate() ? nodes.nullNode() : nodes.stringNode("never");
+        };
     }
 
     /** The type of an exit decides which secret it has. */

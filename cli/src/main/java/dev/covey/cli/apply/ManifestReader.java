@@ -3,7 +3,6 @@ package dev.covey.cli.apply;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.TextFile;
-import dev.covey.cli.output.CellFormatter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -15,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
@@ -45,14 +45,24 @@ public final class ManifestReader {
         }
     }
 
-    /** The size of the largest file. */
-    public static final int MAX_BYTES = 16 << 20;
+    /** Holds the export of as many users as a cluster can store. */
+    private static final int MAX_BYTES = 256 << 20;
+
+    /** The size up to which a file is read that can only be a Compose file. */
+    public static final int MAX_COMPOSE_BYTES = 16 << 20;
+
+    private static final LoadSettings SETTINGS = LoadSettings.builder()
+            .setSchema(new CoreSchema())
+            .setCodePointLimit(MAX_BYTES)
+            .setMaxAliasesForCollections(1000)
+            .build();
 
     private static final int MAX_FILES = 10_000;
     private static final int MAX_DEPTH = 16;
-    private static final int MAX_ALIASES = 1000;
 
-    private final List<YamlDocument> documents = new ArrayList<>();
+    /** The trees of a large export would not fit into memory together, so each is built when it is used. */
+    private final List<Map.Entry<Path, String>> texts = new ArrayList<>();
+
     private final Map<Path, String> composeFiles = new LinkedHashMap<>();
     private final ProjectFiles projectFiles;
 
@@ -67,10 +77,14 @@ public final class ManifestReader {
         for (Path source : sources) {
             for (Path file : files(source)) {
                 // The user has named a source, but not the entries of a directory.
-                parse(file, file.equals(source) ? text(file, standardInput) : projectFiles.read(file, file, MAX_BYTES));
+                add(
+                        file,
+                        file.equals(source)
+                                ? text(file, standardInput, MAX_BYTES)
+                                : projectFiles.read(file, file, MAX_BYTES));
             }
         }
-        if (documents.isEmpty() && composeFiles.isEmpty()) {
+        if (texts.isEmpty() && composeFiles.isEmpty()) {
             throw usage("The input has no YAML document.");
         }
     }
@@ -85,8 +99,22 @@ public final class ManifestReader {
         return projectFiles;
     }
 
-    List<YamlDocument> documents() {
-        return documents;
+    /** Parses the documents other than Compose files, one after another. */
+    void forEachDocument(Consumer<YamlDocument> action) {
+        texts.forEach(text -> parse(text.getKey(), () -> {
+            for (Node root : new Compose(SETTINGS).composeAllFromString(text.getValue())) {
+                if (!isCompose(root)
+                        || !composeFiles.containsKey(
+                                text.getKey().toAbsolutePath().normalize())) {
+                    documentsIn(root).forEach(node -> action.accept(new YamlDocument(text.getKey(), node)));
+                }
+            }
+        }));
+    }
+
+    private static Stream<Node> documentsIn(Node root) {
+        return (root instanceof SequenceNode list ? list.getValue().stream() : Stream.of(root))
+                .filter(node -> !node.getTag().equals(Tag.NULL));
     }
 
     private static boolean isStandardInput(Path file) {
@@ -112,39 +140,37 @@ public final class ManifestReader {
         throw usage("'%s' is not a readable directory of at most %d YAML files.".formatted(source, MAX_FILES));
     }
 
-    /** Returns the text of a file that the user has named, or for {@code -} that of the stream. */
+    /** Returns the text of a Compose file that the user has named, or for {@code -} that of the stream. */
     public static String text(Path file, InputStream standardInput) {
+        return text(file, standardInput, MAX_COMPOSE_BYTES);
+    }
+
+    private static String text(Path file, InputStream standardInput, int maxBytes) {
         try {
-            if (isStandardInput(file)) {
-                return TextFile.decode(standardInput, MAX_BYTES);
-            }
-            try (InputStream in = Files.newInputStream(file)) {
-                return TextFile.decode(in, MAX_BYTES);
-            }
+            return isStandardInput(file) ? TextFile.decode(standardInput, maxBytes) : TextFile.read(file, maxBytes);
         } catch (IOException e) {
-            throw usage("'%s' is not a readable text file of at most 16 MiB."
-                    .formatted(CellFormatter.quoted(file.toString())));
+            throw TextFile.unreadable(file.toString(), e);
         }
     }
 
-    private void parse(Path file, String text) {
-        LoadSettings settings = LoadSettings.builder()
-                .setSchema(new CoreSchema())
-                .setCodePointLimit(MAX_BYTES)
-                .setMaxAliasesForCollections(MAX_ALIASES)
-                .build();
-        try {
-            checkDepth(file, new Parse(settings).parseString(text));
-            for (Node root : new Compose(settings).composeAllFromString(text)) {
+    /** The first document with content says whether a file is a Compose file. */
+    private void add(Path file, String text) {
+        parse(file, () -> {
+            checkDepth(file, new Parse(SETTINGS).parseString(text));
+            for (Node root : new Compose(SETTINGS).composeAllFromString(text)) {
                 if (isCompose(root)) {
                     composeFiles.put(file.toAbsolutePath().normalize(), text);
-                    continue;
+                } else if (documentsIn(root).findAny().isPresent()) {
+                    texts.add(Map.entry(file, text));
+                    return;
                 }
-                List<Node> all = root instanceof SequenceNode list ? list.getValue() : List.of(root);
-                all.stream()
-                        .filter(node -> !node.getTag().equals(Tag.NULL))
-                        .forEach(node -> documents.add(new YamlDocument(file, node)));
             }
+        });
+    }
+
+    private static void parse(Path file, Runnable parser) {
+        try {
+            parser.run();
         } catch (MarkedYamlEngineException e) {
             // The exception's own message quotes the line, which may hold a secret.
             throw usage("%s: This is not valid YAML: %s.".formatted(place(file, e.getProblemMark()), e.getProblem()));

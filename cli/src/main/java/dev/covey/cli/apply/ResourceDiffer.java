@@ -58,6 +58,10 @@ record ResourceDiffer(
             values.set(field, resolved(field));
             diffs.add(new PlannedChange.FieldDiff(field, MissingNode.getInstance(), shown(field, value)));
         });
+        if (manifest.kind() == DeclaredKind.USER
+                && declared.path(Api.User.EXPIRES_AT).isNull()) {
+            values.putNull(Api.User.EXPIRES_AT); // Otherwise the plan's duration would start.
+        }
         return Optional.of(change(new PlannedChange.Create(request.get(), values), diffs, List.of()));
     }
 

@@ -183,6 +183,25 @@ public final class ApiClient {
         return list(path, MAX_ITEMS);
     }
 
+    /**
+     * Reads a whole list a page at a time, for one that may not fit into memory.
+     *
+     * @return false if it leaves out a resource whose row is unreadable
+     */
+    public boolean forEach(String path, Consumer<JsonNode> action) {
+        String query = path + (path.contains("?") ? "&" : "?") + "limit=" + LARGEST_PAGE;
+        boolean complete = true;
+        String next = "";
+        do {
+            Api.ResourceList page =
+                    Api.ResourceList.of(get(query + (next.isEmpty() ? "" : "&continue=" + encodeSegment(next))));
+            page.itemsJson().forEach(action);
+            complete &= !page.incomplete();
+            next = page.continueValue();
+        } while (!next.isEmpty());
+        return complete;
+    }
+
     /** Sends a POST request with a JSON body. */
     public ApiReply post(String path, Object body) {
         return call("POST", path, body);

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.net.Socket;
 import java.util.Map;
 import java.util.Optional;
+import java.util.zip.GZIPInputStream;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpException;
@@ -22,6 +23,8 @@ final class HttpConnection implements AutoCloseable {
 
     /** Long enough for event streams, too: masters send a keep-alive line every few seconds. */
     private static final int READ_MILLIS = 60_000;
+
+    private static final int BUFFER_BYTES = 16 << 10;
 
     private static final Http1Config LIMITS = Http1Config.custom()
             .setMaxLineLength(16 << 10)
@@ -64,6 +67,9 @@ final class HttpConnection implements AutoCloseable {
     Response send(Request request) throws IOException {
         var message = new BasicClassicHttpRequest(request.method(), null, null, request.path());
         request.headers().forEach(message::addHeader);
+        if (usesTls() && "application/json".equals(request.headers().get("Accept"))) {
+            message.addHeader("Accept-Encoding", "gzip");
+        }
         if (!request.method().equals("GET")) {
             message.addHeader("Content-Length", request.body().length);
             message.setEntity(new ByteArrayEntity(request.body(), null));
@@ -86,6 +92,10 @@ final class HttpConnection implements AutoCloseable {
         if (response.getCode() != 204 && response.getCode() != 304) {
             http.receiveResponseEntity(response);
             content = response.getEntity().getContent();
+        }
+        Header encoding = response.getFirstHeader("Content-Encoding");
+        if (encoding != null && encoding.getValue().equals("gzip")) {
+            content = new GZIPInputStream(content, BUFFER_BYTES);
         }
         return new FilterInputStream(content) {
             // The library would read to the end first, and an event stream has none.

@@ -3,14 +3,19 @@ package dev.covey.cli.client;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** Reads UTF-8 text of a bounded size from files that the user names. */
 public final class TextFile {
 
     private static final int LONGEST = 256 * 1024;
+
+    private static final int MIB = 1 << 20;
 
     private TextFile() {}
 
@@ -19,15 +24,34 @@ public final class TextFile {
         return read(file, LONGEST);
     }
 
-    /** Returns a file of at most {@code maxBytes}, or throws a usage error. */
+    /** Returns a file of at most {@code maxBytes}, or throws a usage error that names the cause. */
     public static String read(Path file, int maxBytes) {
         try (InputStream in = Files.newInputStream(file)) {
+            if (Files.size(file) > maxBytes) {
+                throw tooLarge(maxBytes);
+            }
             return decode(in, maxBytes);
         } catch (IOException e) {
-            throw new CliException(
-                    ExitCode.USAGE,
-                    "Cannot read '%s'. It must be a text file of at most %d KiB.".formatted(file, maxBytes / 1024));
+            throw unreadable(file.toString(), e);
         }
+    }
+
+    /** Returns the usage error for a file or stream that could not be read. */
+    public static CliException unreadable(String name, IOException failure) {
+        String cause = switch (failure) {
+            case NoSuchFileException _ -> "There is no such file.";
+            case AccessDeniedException _ -> "You may not read it.";
+            case CharacterCodingException _ -> "It is not in UTF-8. Save it in that encoding.";
+            default -> failure.getMessage() + ".";
+        };
+        return new CliException(ExitCode.USAGE, "Cannot read '%s'. %s".formatted(name, cause));
+    }
+
+    private static IOException tooLarge(int maxBytes) {
+        return new IOException(
+                maxBytes % MIB == 0
+                        ? "It is larger than %d MiB".formatted(maxBytes / MIB)
+                        : "It is larger than %d KiB".formatted(maxBytes / 1024));
     }
 
     /** Removes the final line break from a text of one line, where an editor or {@code echo} has put it. */
@@ -39,7 +63,7 @@ public final class TextFile {
     public static String decode(InputStream in, int maxBytes) throws IOException {
         byte[] bytes = in.readNBytes(maxBytes + 1);
         if (bytes.length > maxBytes) {
-            throw new IOException("it is too large");
+            throw tooLarge(maxBytes);
         }
         return StandardCharsets.UTF_8
                 .newDecoder()

@@ -179,7 +179,10 @@ public final class KindCommands {
                         ExitCode.USAGE,
                         "Name one %s, or select several with --filter or --all.".formatted(kind.word()));
             }
-            name(parsed).ifPresentOrElse(name -> writer.one(name, confirm), () -> writer.matching(filter, confirm));
+            name(parsed)
+                    .ifPresentOrElse(
+                            name -> writer.one(name, confirm),
+                            () -> writer.matching(filter, confirm, description.numerous()));
             if (!plan) {
                 notes(verb, body).forEach(options.output()::note);
             }

@@ -3,11 +3,11 @@ package dev.covey.cli.command;
 import dev.covey.cli.api.Api;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiReply;
+import dev.covey.cli.client.BulkItems;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.FieldTemplate;
-import dev.covey.cli.output.PlanEntry;
 import dev.covey.cli.output.TrashAdvice;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Verb;
@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -29,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param plan true for a dry run
  * @param flags the query parameters to turn on, such as {@code force}
  */
-public record KindWriter(
+record KindWriter(
         GlobalOptions options,
         Kind kind,
         Verb verb,
@@ -38,7 +39,7 @@ public record KindWriter(
         List<String> flags,
         WriteHook hook) {
 
-    private static final int ITEMS_PER_REQUEST = 1000;
+    private static final int ITEMS_PER_PART = 5000;
     private static final int NAMES_SHOWN = 5;
 
     void one(String name, ConfirmOption confirm) {
@@ -52,7 +53,7 @@ public record KindWriter(
         if (!plan) {
             hook.before(options, name);
         }
-        String query = query(plan, false);
+        String query = query();
         String path = ApiRequests.of(kind.plural(), name);
         ApiClient client = confirm.client(options);
         ApiReply reply = switch (verb.name()) {
@@ -81,127 +82,78 @@ public record KindWriter(
     /**
      * Writes the resources that match now (without a filter, all), and that the user has confirmed, unless they change
      * meanwhile.
+     *
+     * @param numerous whether the master can make the change as one operation. Such a change destroys no data.
      */
-    void matching(Optional<String> filter, ConfirmOption confirm) {
+    void matching(Optional<String> filter, ConfirmOption confirm, boolean numerous) {
         hook.checkBulk(body);
-        List<Api.BulkRequest.Item> selected = Api.ResourceList.of(options.client()
-                        .list(ApiRequests.of(kind.plural()) + ApiRequests.query("filter", filter.orElse(null))))
-                .items()
-                .stream()
-                .map(item -> new Api.BulkRequest.Item().name(item.name()).revision(item.revision()))
-                .toList();
-        List<String> losses = plan || confirm.yes
+        List<Api.BulkRequest.Item> selected = new ArrayList<>();
+        var _ = options.client()
+                .forEach(
+                        ApiRequests.of(kind.plural()) + ApiRequests.query("filter", filter.orElse(null)),
+                        item -> selected.add(new Api.BulkRequest.Item()
+                                .name(Api.Resource.of(item).name())
+                                .revision(Api.Resource.of(item).revision())));
+        BulkSender sender = new BulkSender(options, kind, flags);
+        List<String> losses = plan || confirm.yes || numerous
                 ? List.of()
-                : sendAll(selected, query(true, false)).stream()
-                        .flatMap(item -> losses(item).stream())
+                : sendAll(selected, sender.with("plan")).items().stream()
+                        .flatMap(item -> CellFormatter.texts(item.destroys()).stream())
                         .toList();
         boolean trashes = verb.name().equals("delete") && TrashAdvice.keeps(kind.word());
         // Everything at once is an outage, and the trash restores one entry at a time.
         boolean harmless = trashes && filter.filter(text -> !text.isBlank()).isPresent() && losses.isEmpty();
         if (!plan && !selected.isEmpty() && !harmless) {
-            confirm.explain(verb.summary());
-            options.output().warnOfLosses(losses);
-            confirm.ask("%s %s (%s%s)"
-                    .formatted(
-                            capitalized(verb.name()),
-                            count(selected.size()),
-                            selected.stream()
-                                    .limit(NAMES_SHOWN)
-                                    .map(item -> CellFormatter.text(item.name()))
-                                    .collect(Collectors.joining(", ")),
-                            selected.size() > NAMES_SHOWN ? ", …" : ""));
+            ask(confirm, selected, losses);
         }
-        List<Api.BulkResult.Item> results = sendAll(selected, query(plan, confirm.yes || !losses.isEmpty()));
-        report(results);
-        if (trashes && !plan && !results.isEmpty()) {
+        sender = plan ? sender.with("plan") : sender;
+        sender = confirm.yes || !losses.isEmpty() ? sender.with(Problem.DestroysData.CONFIRMATION) : sender;
+        sender.report(
+                numerous && !plan && !selected.isEmpty()
+                        ? sender.inBackground(selected.stream()
+                                .gather(Gatherers.windowFixed(ITEMS_PER_PART))
+                                .map(this::request)
+                                .iterator())
+                        : sendAll(selected, sender),
+                verb.name());
+        if (trashes && !plan && !selected.isEmpty()) {
             options.output().note("See 'covey trash list' for what 'covey trash restore' can bring back.");
         }
         if (!plan) {
             hook.finishBulk(
-                    options, results.stream().map(Api.BulkResult.Item::name).toList());
+                    options, selected.stream().map(Api.BulkRequest.Item::name).toList());
         }
     }
 
-    private List<Api.BulkResult.Item> sendAll(List<Api.BulkRequest.Item> items, String query) {
-        List<Api.BulkResult.Item> results = new ArrayList<>();
-        while (results.size() < items.size()) {
-            results.addAll(send(
-                    items.subList(results.size(), Math.min(items.size(), results.size() + ITEMS_PER_REQUEST)), query));
-        }
-        return results;
+    private void ask(ConfirmOption confirm, List<Api.BulkRequest.Item> selected, List<String> losses) {
+        confirm.explain(verb.summary());
+        options.output().warnOfLosses(losses);
+        confirm.ask("%s %s (%s%s)"
+                .formatted(
+                        capitalized(verb.name()),
+                        PluralForms.count(selected.size(), kind.word(), kind.plural()),
+                        selected.stream()
+                                .limit(NAMES_SHOWN)
+                                .map(item -> CellFormatter.text(item.name()))
+                                .collect(Collectors.joining(", ")),
+                        selected.size() > NAMES_SHOWN ? ", …" : ""));
     }
 
-    private static List<String> losses(Api.BulkResult.Item item) {
-        return CellFormatter.texts(item.destroys());
-    }
-
-    /** Returns the results of a first part of the items. The rest was skipped, and can be sent again. */
-    private List<Api.BulkResult.Item> send(List<Api.BulkRequest.Item> items, String query) {
-        Api.BulkRequest request = new Api.BulkRequest().action(verb.name());
+    private Api.BulkRequest request(List<Api.BulkRequest.Item> items) {
+        Api.BulkRequest request = new Api.BulkRequest().action(verb.name()).items(items);
         request.editBody().setAll(body);
-        List<Api.BulkResult.Item> all = Api.BulkResult.of(
-                        options.client().post(ApiRequests.of(kind.plural()) + ":bulk" + query, request.items(items)))
-                .items();
-        List<Api.BulkResult.Item> tried = all.stream()
-                .takeWhile(item -> !item.outcome().equals("skipped"))
-                .toList();
-        return tried.isEmpty() ? all : tried;
+        return request;
     }
 
-    /** Prints the results of a bulk request, and throws if any has failed. */
-    public void report(List<Api.BulkResult.Item> results) {
-        long changed = results.stream()
-                .filter(item -> item.outcome().equals("changed"))
-                .count();
-        List<Api.BulkResult.Item> failed = results.stream()
-                .filter(item -> !item.outcome().endsWith("changed"))
-                .toList();
-
-        if (!options.output().isMachineReadable()) {
-            (plan ? results : failed).forEach(item -> options.output().lines(lines(item)));
-        }
-        options.output()
-                .done(
-                        new Api.BulkResult().items(results),
-                        "%s matched; %d %s."
-                                .formatted(count(results.size()), changed, plan ? "would change" : "changed"));
-        if (!failed.isEmpty()) {
-            boolean unknown = failed.stream().anyMatch(item -> item.outcome().equals("unknown"));
-            throw new CliException(
-                    unknown ? ExitCode.UNKNOWN : ExitCode.FAILED, "It failed for %s.".formatted(count(failed.size())));
-        }
+    private Api.BulkResult sendAll(List<Api.BulkRequest.Item> items, BulkSender sender) {
+        return BulkSender.joined(BulkItems.sendAll(items, some -> sender.send(request(some))));
     }
 
-    private List<String> lines(Api.BulkResult.Item item) {
-        String name = CellFormatter.text(item.name());
-        String why = CellFormatter.text(item.hasProblem() ? item.problem().detail() : item.outcome());
-        if (!plan) {
-            return List.of(name + ": " + why);
-        }
-        if (item.outcome().equals("changed")) {
-            List<PlanEntry.Field> fields = item.fields().stream()
-                    .map(each -> PlanEntry.Field.changed(each.field(), each.from(), each.to()))
-                    .toList();
-            PlanEntry entry = PlanEntry.of(item.hasFields() ? "update" : verb.name(), kind.word(), name, fields);
-            return Stream.concat(entry.lines().stream(), PlanEntry.losses(losses(item)).stream())
-                    .toList();
-        }
-        List<String> notes = item.outcome().endsWith("changed") ? List.of() : List.of(why);
-        return new PlanEntry("unchanged", "%s '%s'".formatted(kind.word(), name), List.of(), notes).lines();
-    }
-
-    private String query(boolean dryRun, boolean destroyData) {
-        String query = Stream.concat(
-                        Stream.of(dryRun ? "plan" : "", destroyData ? Problem.DestroysData.CONFIRMATION : ""),
-                        flags.stream())
-                .filter(flag -> !flag.isEmpty())
+    private String query() {
+        String query = Stream.concat(plan ? Stream.of("plan") : Stream.empty(), flags.stream())
                 .map(flag -> flag + "=true")
                 .collect(Collectors.joining("&"));
         return query.isEmpty() ? "" : "?" + query;
-    }
-
-    private String count(int resources) {
-        return PluralForms.count(resources, kind.word(), kind.plural());
     }
 
     private static String capitalized(String word) {

@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
@@ -15,6 +16,7 @@ public final class CellFormatter {
     private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB", "PB", "EB"};
 
     private static final int MAX_QUOTE = 80;
+    private static final Pattern UNSAFE = Pattern.compile("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069&&[^\\n]]");
 
     private CellFormatter() {}
 
@@ -77,7 +79,17 @@ public final class CellFormatter {
 
     /** Replaces terminal control and bidirectional override characters. */
     public static String safe(String text) {
-        return text.replaceAll("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069&&[^\n]]", "?");
+        return isPlain(text) ? text : UNSAFE.matcher(text).replaceAll("?");
+    }
+
+    /** Returns whether a text is printable ASCII, which most cells of a long table are. */
+    static boolean isPlain(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Sanitizes and truncates user input for quoting in a one-line message. */

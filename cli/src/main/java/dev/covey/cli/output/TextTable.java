@@ -67,6 +67,9 @@ public final class TextTable<T> {
 
     /** Returns how many columns a text takes in a terminal (Unicode annexes 11 and 29). */
     private static int width(String text) {
+        if (CellFormatter.isPlain(text)) {
+            return text.length();
+        }
         return GRAPHEME.matcher(text)
                 .results()
                 .mapToInt(each -> graphemeWidth(each.group()))

@@ -126,7 +126,8 @@ public final class ProjectCommands {
                     // The user has named a directory, but not its entries, which may be symlinks.
                     ProjectDeployer.discover(absolute)
                             .forEach(found -> texts.put(
-                                    found, new ProjectFiles(readable).read(found, found, ManifestReader.MAX_BYTES)));
+                                    found,
+                                    new ProjectFiles(readable).read(found, found, ManifestReader.MAX_COMPOSE_BYTES)));
                 } else {
                     texts.put(absolute, ManifestReader.text(file, System.in));
                 }

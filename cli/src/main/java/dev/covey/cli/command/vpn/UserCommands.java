@@ -5,17 +5,15 @@ import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.client.TextFile;
 import dev.covey.cli.command.ApiRequests;
+import dev.covey.cli.command.BulkSender;
 import dev.covey.cli.command.GlobalOptions;
-import dev.covey.cli.command.KindWriter;
 import dev.covey.cli.command.ListOptions;
 import dev.covey.cli.command.UserTerminal;
-import dev.covey.cli.command.WriteHook;
 import dev.covey.cli.json.JsonView;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableRow;
 import dev.covey.cli.output.TerminalQrCode;
 import dev.covey.cli.output.TextTable;
-import dev.covey.model.KindDescription;
 import dev.covey.model.ShellWords;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.VpnKinds;
@@ -34,7 +32,7 @@ import tools.jackson.databind.JsonNode;
 public final class UserCommands {
 
     private static final String ALL = "users";
-    private static final int MAX_CSV_BYTES = 1536 * 1024;
+    private static final int MAX_CSV_BYTES = 256 << 20;
 
     @Command(name = "link", description = "Prints a user's subscription URL.")
     void link(
@@ -105,14 +103,17 @@ public final class UserCommands {
             })
     void importCsv(
             @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "FILE", description = "The file, in UTF-8, with up to 10,000 rows.") Path file,
+            @Parameters(paramLabel = "FILE", description = "The file, in UTF-8, of up to 256 MiB.") Path file,
             @Option(names = "--plan", description = "Show what would change, and change nothing.") boolean plan) {
-        Api.BulkRequest request = new Api.BulkRequest().action("csv").csv(TextFile.read(file, MAX_CSV_BYTES));
-        Api.BulkResult result = Api.BulkResult.of(
-                options.client().post(ApiRequests.of(ALL) + ":bulk" + (plan ? "?plan=true" : ""), request));
-        var verb = new KindDescription.Verb("create", "", "", "", false);
-        new KindWriter(options, VpnKinds.USER, verb, request.object(), plan, List.of(), WriteHook.NONE)
-                .report(result.items());
+        List<Api.BulkRequest> parts = CsvParts.of(TextFile.read(file, MAX_CSV_BYTES));
+        var sender = new BulkSender(options, VpnKinds.USER, plan ? List.of("plan") : List.of());
+        sender.report(
+                plan
+                        ? BulkSender.joined(parts.stream()
+                                .flatMap(part -> sender.send(part).items().stream())
+                                .toList())
+                        : sender.inBackground(parts.iterator()),
+                "create");
     }
 
     @Command(name = "qr", description = "Shows the subscription URL as a QR code.")
