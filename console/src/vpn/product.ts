@@ -1,6 +1,7 @@
 import { DoorOpen, Import, Split, Tags, Users } from "lucide-react";
 import { SELF } from "~/platform/api/paths";
 import { type Section, about, dialog, page, pages } from "~/platform/navigation/product";
+import { aboutUser } from "./users/aboutUser";
 
 /** The pages of the VPN. */
 export const sections: Section[] = [
@@ -55,12 +56,12 @@ export const dialogs = {
   "add-fallback": about("routes", () => import("./routes/AddFallback")),
   "delete-route": about("routes", () => import("./routes/DeleteRoute")),
   "new-user": dialog(() => import("./users/NewUser")),
-  "edit-user": about("users", () => import("./users/EditUser")),
-  "user-link": about("users", () => import("./users/UserLink")),
-  "user-traffic": about("users", () => import("./users/TrafficDialog")),
-  "user-devices": about("users", () => import("./users/DevicesDialog")),
-  "reset-user": about("users", () => import("./users/ResetUser")),
-  "revoke-user": about("users", () => import("./users/RevokeUser")),
+  "edit-user": aboutUser(about("users", () => import("./users/EditUser"))),
+  "user-link": aboutUser(about("users", () => import("./users/UserLink"))),
+  "user-traffic": aboutUser(about("users", () => import("./users/TrafficDialog"))),
+  "user-devices": aboutUser(about("users", () => import("./users/DevicesDialog"))),
+  "reset-user": aboutUser(about("users", () => import("./users/ResetUser"))),
+  "revoke-user": aboutUser(about("users", () => import("./users/RevokeUser"))),
   traffic: dialog(() => import("./users/TrafficDialog")),
   "import-panel": dialog(() => import("./panels/ImportPanel")),
 };

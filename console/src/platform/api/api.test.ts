@@ -52,7 +52,7 @@ describe("a call", () => {
 
   it("tells that reads are stale, and that they are fresh again", async () => {
     const seen: (number | undefined)[] = [];
-    observe({ stale: (s) => seen.push(s), unauthenticated: () => {} });
+    observe({ stale: (s) => seen.push(s), unauthenticated: () => {}, written: () => {} });
     respondWith(() => Response.json({}, { headers: { "Covey-Stale-Seconds": "12" } }));
     await call(user);
     respondWith(() => Response.json({}));

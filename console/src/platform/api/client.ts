@@ -21,11 +21,13 @@ interface Observer {
   /** Called for every response: undefined means fresh. */
   stale(seconds: number | undefined): void;
   unauthenticated(): void;
+  /** Called after each write that has succeeded. */
+  written(): void;
 }
 
 /** Unlike a cookie, local storage is hidden from the other ports of this host name. */
 const CSRF_KEY = "covey.csrf";
-const nobody: Observer = { stale: () => {}, unauthenticated: () => {} };
+const nobody: Observer = { stale: () => {}, unauthenticated: () => {}, written: () => {} };
 let observer: Observer = nobody;
 
 /** Keeps the cookie's counterpart, which only a login returns, for all tabs. */
@@ -116,6 +118,12 @@ export async function callUnchecked<T>(path: ApiPath<Path>, options: CallOptions
     throw problem;
   }
   observer.stale(staleOf(response.headers));
+  const planned = Object.entries(options.query ?? {}).some(
+    ([name, value]) => name === "plan" && value,
+  );
+  if ((options.method ?? "GET") !== "GET" && !planned) {
+    observer.written();
+  }
   return body as T;
 }
 

@@ -211,22 +211,33 @@ export interface BeginUploadRequest {
   pool?: string | null;
 }
 
+export interface BulkOperation {
+  id: string;
+  state: "Pending" | "AwaitingCode" | "Running" | "Succeeded" | "Failed" | "Cancelled";
+  result: string;
+}
+
 export interface BulkRequest {
   action: string;
   items?: {
     name: string;
-    revision?: number | null;
-    body?: Record<string, unknown> | null;
+    revision?: number;
+    body?: Record<string, unknown>;
   }[] | null;
   filter?: string | null;
+  revision?: number | null;
   body?: Record<string, unknown> | null;
   csv?: string | null;
+  rowsBefore?: number | null;
+  more?: boolean | null;
+  operation?: string | null;
 }
 
 export interface BulkResult {
   changed: number;
   unchanged: number;
   failed: number;
+  waiting: number;
   items: {
     name: string;
     id?: string;
@@ -239,6 +250,8 @@ export interface BulkResult {
     }[];
     destroys?: string[];
   }[];
+  revision?: number;
+  operation?: BulkOperation;
 }
 
 export interface Certificate {
@@ -4297,6 +4310,7 @@ export interface User {
   telegramId?: number;
   addedBytes: number;
   topUpBytes: number;
+  lifted: string[];
   usedBytes: number;
   upBytes: number;
   downBytes: number;
@@ -4313,6 +4327,12 @@ export interface User {
   }[];
   imported?: Imported;
   status: UserStatus;
+}
+
+export interface UserCounts {
+  total: number;
+  online: number;
+  states: Record<string, number>;
 }
 
 export interface UserList {
@@ -4872,6 +4892,9 @@ export interface Paths {
       answer: Operation;
     };
   };
+  "operations/{operation}/results": {
+    GET: { answer: BulkResult };
+  };
   "events": {
     GET: {
       query: {
@@ -5388,7 +5411,7 @@ export interface Paths {
   };
   "users:bulk": {
     POST: {
-      query: { plan?: boolean; destroyData?: boolean };
+      query: { background?: boolean; plan?: boolean; destroyData?: boolean };
       body: BulkRequest;
       answer: BulkResult;
     };
@@ -5404,6 +5427,9 @@ export interface Paths {
       };
       answer: CsvPage;
     };
+  };
+  "user-counts": {
+    GET: { query: { filter?: string }; answer: UserCounts };
   };
   "panels": {
     GET: {
@@ -7880,6 +7906,10 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "items": {"type":"array","description":"The resources, each with a result of its own."},
     "filter": {"type":"string","description":"Selects existing resources, as it does in a list."},
+    "revision": {
+      type: "integer",
+      description: "With a filter: the revision of a dry run. A resource that was written since is refused.",
+    },
     "body": {
       type: "object",
       description: "The body that a single write would have, for each resource whose item has none.",
@@ -7887,6 +7917,18 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     "csv": {
       type: "string",
       description: "For the action 'csv', instead of items: a file of up to 1.5 MB whose rows are created, or updated by name.",
+    },
+    "rowsBefore": {
+      type: "integer",
+      description: "If 'csv' is a part of a file, under the names of its columns: how many rows the earlier parts had.",
+    },
+    "more": {
+      type: "boolean",
+      description: "With background=true: another part follows, and nothing is written before the last.",
+    },
+    "operation": {
+      type: "string",
+      description: "With background=true: the operation that the first part has started.",
     },
   },
   SetSyslogRequest: {

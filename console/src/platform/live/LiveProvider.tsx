@@ -10,17 +10,22 @@ const GROUP = KIND_NAMES.filter(
   (kind) => kind !== "users" && kind !== "trash" && (kind !== "projects" || linked === undefined),
 );
 
-/** Opens the event stream that all pages share. Users and the trash have their own. */
+/** Opens the event stream that all pages share. The trash has its own, and users are not streamed. */
 export function LiveProvider(props: { children: ReactNode; onSignedOut(): void }) {
   const { onSignedOut } = props;
   const [store] = useState(() => new LiveStore((flush) => void setTimeout(flush, 16)));
   const [state, setState] = useState<StreamState>({ phase: "connecting" });
   const [stale, setStale] = useState<number | undefined>(undefined);
   const [opened, setOpened] = useState(0);
+  const [written, setWritten] = useState(0);
   const stream = useRef<Stream | null>(null);
 
   useEffect(() => {
-    observe({ stale: setStale, unauthenticated: onSignedOut });
+    observe({
+      stale: setStale,
+      unauthenticated: onSignedOut,
+      written: () => setWritten((times) => times + 1),
+    });
     const followed = follow(store, GROUP, ["metrics"], setState, onSignedOut, () =>
       setOpened((times) => times + 1),
     );
@@ -38,10 +43,11 @@ export function LiveProvider(props: { children: ReactNode; onSignedOut(): void }
       store,
       state,
       opened,
+      written,
       retry,
       staleSeconds: stale ?? streamStale,
     }),
-    [store, state, opened, retry, stale, streamStale],
+    [store, state, opened, written, retry, stale, streamStale],
   );
   return <LiveContext value={live}>{props.children}</LiveContext>;
 }

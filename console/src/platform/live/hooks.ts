@@ -9,6 +9,8 @@ export interface Live {
   retry(): void;
   /** How often the stream has opened. */
   opened: number;
+  /** How often this console has written something. */
+  written: number;
   /** How stale the data may be, in seconds, while the masters have no quorum. */
   staleSeconds: number | undefined;
 }

@@ -25,7 +25,7 @@ export interface Section {
   };
 }
 
-type UrlDialog = ComponentType<Closes & { id: string }>;
+export type UrlDialog = ComponentType<Closes & { id: string }>;
 type Module<Name extends string, Props> = () => Promise<
   Record<NoInfer<Name>, ComponentType<Props>>
 >;

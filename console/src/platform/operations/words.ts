@@ -3,6 +3,7 @@ import type { Operation } from "~/platform/api/types/work";
 import { sentence } from "~/platform/util/words";
 
 export const NODE_CONNECT = "node-connect";
+export const BULK_CHANGE = "bulk-change";
 export const MIGRATION = "instance-migrate";
 export const CLUSTER_CONNECT = "cluster-connect";
 export const CLUSTER_DELETE = "cluster-delete";
@@ -42,6 +43,9 @@ export function operationTitle(
   }
   if (CLUSTER_ROLLOUTS.includes(type)) {
     return `${isCreation(operation) ? "Create" : "Update"} ${subject}`;
+  }
+  if (type === BULK_CHANGE) {
+    return `Bulk change (${subject})`;
   }
   if (type === "node-prepare") {
     return `Install packages on ${subject}`;

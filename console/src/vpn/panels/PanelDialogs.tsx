@@ -5,7 +5,7 @@ import type { Panel } from "~/platform/api/types/vpn";
 import { FormDialog } from "~/platform/forms/FormDialog";
 import { useAction } from "~/platform/forms/useAction";
 import { useForm } from "~/platform/forms/useForm";
-import { matching } from "~/vpn/users/bulk";
+import { changeOf } from "~/vpn/users/bulk";
 import { BulkDialog } from "~/vpn/users/BulkDialog";
 import { Notice } from "~/platform/ui/Notice";
 import { Switch } from "~/platform/ui/Switch";
@@ -53,7 +53,7 @@ function Retire(
     <BulkDialog
       title={`Retire the ${props.what} of ${props.item.name}`}
       reason={undefined}
-      request={async () => ({ action: props.action, items: await matching(filter) })}
+      change={() => changeOf({ action: props.action }, { filter })}
       onClose={props.onClose}
     >
       <Notice tone="warn">

@@ -1,24 +1,25 @@
 import { X } from "lucide-react";
-import { useState } from "react";
-import type { User } from "~/platform/api/types/vpn";
+
 import { Button } from "~/platform/ui/Button";
 import { IconButton } from "~/platform/ui/IconButton";
 import { plural } from "~/platform/util/words";
-import { CHANGES, type Change, ChangeUsers } from "./ChangeUsers";
+import type { Selection } from "./bulk";
+import { CHANGES, type Change } from "./ChangeUsers";
+import { exportCsv } from "./csv";
 import styles from "./UsersTable.module.css";
 
 /** The toolbar of actions for the selected users. */
 export function BulkBar(props: {
-  users: readonly User[];
+  selection: Selection;
   reason: string | undefined;
+  onChange(change: Change): void;
   onClear(): void;
 }) {
-  const { users, reason } = props;
-  const [change, setChange] = useState<Change>();
+  const { selection, reason } = props;
   return (
     <div className={styles["bulk"]} role="toolbar" aria-label="Selected users">
       <span className={styles["bulkCount"]} role="status">
-        {plural(users.length, "user")} chosen
+        {plural(selection.count, "user")} chosen
       </span>
       {CHANGES.map(({ value, label }) => (
         <Button
@@ -26,20 +27,20 @@ export function BulkBar(props: {
           size="small"
           {...(value === "delete" ? { look: "danger" } : {})}
           reason={reason}
-          onClick={() => setChange(value)}
+          onClick={() => props.onChange(value)}
         >
           {label}…
         </Button>
       ))}
+      <Button size="small" onClick={() => exportCsv(selection)}>
+        Export CSV
+      </Button>
       <IconButton
         size="small"
         name="Clear selection"
         icon={<X size={14} />}
         onClick={props.onClear}
       />
-      {change ? (
-        <ChangeUsers users={users} change={change} onClose={() => setChange(undefined)} />
-      ) : null}
     </div>
   );
 }

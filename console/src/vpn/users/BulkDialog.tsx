@@ -1,147 +1,107 @@
-import { useQueryClient } from "@tanstack/react-query";
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useRef, useState } from "react";
 import { FormDialog } from "~/platform/forms/FormDialog";
 import { useAction } from "~/platform/forms/useAction";
 import type { Submission } from "~/platform/forms/useForm";
-import { useTimeZone } from "~/platform/live/useTimeZone";
 import { Button } from "~/platform/ui/Button";
 import { Notice } from "~/platform/ui/Notice";
-import { Head, TableFrame, tableStyles as t } from "~/platform/ui/Table";
 import { showToast } from "~/platform/ui/toasts";
-import { bytes } from "~/platform/util/bytes";
-import { inZone } from "~/platform/util/time";
-import { plural, sentence } from "~/platform/util/words";
-import { type BulkItem, type BulkRequest, sendBulk } from "./bulk";
+import { plural } from "~/platform/util/words";
+import { type BulkChange, type BulkResult, preview, start } from "./bulk";
+import { BulkItems } from "./BulkItems";
+import { BulkProgress } from "./BulkProgress";
 
-const MOST_SHOWN = 100;
-const LABELS: Record<string, string> = {
-  dataLimitBytes: "Data limit",
-  usedBytes: "Used",
-  expiresAt: "Expires",
-  planName: "Plan",
-  ownerName: "Owner",
-  routeNames: "Routes",
-};
-/** Ids, whose names are shown instead, and what follows from the rest. */
-const HIDDEN = new Set(["plan", "owner", "routes", "status"]);
-
-const isChanged = (item: BulkItem) => item.outcome === "changed";
-const hasFailed = (item: BulkItem) => !isChanged(item) && item.outcome !== "unchanged";
-
-interface Outcome {
-  request: BulkRequest;
-  items: BulkItem[];
-  applied: boolean;
+interface Previewed {
+  change: BulkChange;
+  result: BulkResult;
 }
+
+const deletes = ({ change }: Previewed) => change.parts[0].action === "delete";
 
 /** A form for a change to many users. It shows what would change before it applies anything. */
 export function BulkDialog(props: {
   title: string;
   reason: string | undefined;
   form?: Submission<unknown>;
-  request(): Promise<BulkRequest>;
+  change(): BulkChange | Promise<BulkChange>;
+  onStarted?: (() => void) | undefined;
   onClose(): void;
   children: ReactNode;
 }) {
-  const queries = useQueryClient();
-  const [outcome, setOutcome] = useState<Outcome>();
-  const action = useAction(
-    async (previewed: BulkRequest | undefined, requestId: string): Promise<Outcome> => {
-      const request = previewed ?? (await props.request());
-      const applied = previewed !== undefined;
-      return { request, applied, items: await sendBulk(request, !applied, requestId) };
-    },
-    (next) => {
-      setOutcome(next);
-      if (next.applied) {
-        void queries.invalidateQueries({ queryKey: ["users"] });
-        showToast(
-          `${plural(next.items.filter(isChanged).length, "user")} ${next.request.action === "delete" ? "deleted" : "changed"}`,
-        );
-        if (!next.items.some(hasFailed)) {
-          props.onClose();
-        }
-      }
-    },
-  );
-  const count = outcome?.items.filter(isChanged).length;
-  const apply = `${outcome?.request.action === "delete" ? "Delete" : "Change"} ${plural(count ?? 0, "user")}`;
-  const previewing = outcome?.applied === false;
+  const [previewed, setPreviewed] = useState<Previewed>();
+  const [started, setStarted] = useState<BulkResult>();
+  const closed = useRef(new AbortController());
+  const action = useAction(async (confirmed: Previewed | undefined, requestId: string) => {
+    if (confirmed === undefined) {
+      const change = await props.change();
+      setPreviewed({ change, result: await preview(change) });
+      return;
+    }
+    const result = await start(
+      confirmed.change,
+      confirmed.result,
+      requestId,
+      closed.current.signal,
+    );
+    props.onStarted?.();
+    if (result.operation !== undefined || result.failed > 0) {
+      setStarted(result);
+    } else {
+      showToast(`${plural(result.changed, "user")} ${deletes(confirmed) ? "deleted" : "changed"}`);
+      props.onClose();
+    }
+  });
+  if (started !== undefined) {
+    return (
+      <BulkProgress
+        title={props.title}
+        operation={started.operation?.id}
+        first={started}
+        onClose={props.onClose}
+      />
+    );
+  }
+  const count = previewed && previewed.result.changed + previewed.result.waiting;
+  const verb =
+    previewed &&
+    `${deletes(previewed) ? "Delete" : "Change"}${previewed.result.waiting > 0 ? " up to" : ""}`;
   return (
     <FormDialog
       scope="users"
       title={props.title}
-      submit={previewing ? apply : outcome ? "Done" : "Preview"}
+      submit={count === undefined ? "Preview" : `${verb} ${plural(count, "user")}`}
       action={action}
       form={props.form}
-      reason={previewing && count === 0 ? "Nothing would change." : props.reason}
-      aside={previewing ? <Button onClick={() => setOutcome(undefined)}>Back</Button> : null}
-      onSubmit={() => (outcome?.applied ? props.onClose() : void action.run(outcome?.request))}
-      onClose={props.onClose}
+      reason={count === 0 ? "Nothing would change." : props.reason}
+      aside={
+        previewed && !action.busy ? (
+          <Button onClick={() => setPreviewed(undefined)}>Back</Button>
+        ) : null
+      }
+      onSubmit={() => void action.run(previewed)}
+      onClose={() => {
+        closed.current.abort();
+        props.onClose();
+      }}
     >
-      {outcome ? <Results {...outcome} /> : props.children}
+      {previewed ? <Preview {...previewed} /> : props.children}
     </FormDialog>
   );
 }
 
-function Results({ request, items, applied }: Outcome) {
-  const zone = useTimeZone();
-  const failed = items.filter(hasFailed);
-  const changed = items.filter(isChanged);
-  const rows = applied ? failed : [...failed, ...changed];
-  const deletes = request.action === "delete";
+function Preview(previewed: Previewed) {
+  const { changed, failed, waiting, items } = previewed.result;
   return (
     <>
-      <Notice live tone={failed.length > 0 || deletes ? "warn" : "info"}>
-        {changed.length.toLocaleString("en")} of {plural(items.length, "user")}{" "}
-        {applied ? "changed" : "would change"}
-        {failed.length > 0 ? `; ${failed.length} ${applied ? "failed" : "would fail"}.` : "."}
-        {deletes
+      <Notice live tone={failed > 0 || deletes(previewed) ? "warn" : "info"}>
+        {changed.toLocaleString("en")} of {waiting > 0 ? "the first " : ""}
+        {plural(items.length, "user")} would change
+        {failed > 0 ? `; ${failed.toLocaleString("en")} would fail.` : "."}
+        {waiting > 0 ? ` The change also goes to ${waiting.toLocaleString("en")} more.` : ""}
+        {deletes(previewed)
           ? " Deleted users are disconnected and their subscription URLs stop working. The trash keeps them for seven days."
           : ""}
       </Notice>
-      {rows.length > 0 ? (
-        <TableFrame
-          label="Changes"
-          footer={rows.length > MOST_SHOWN ? `And ${rows.length - MOST_SHOWN} more` : null}
-        >
-          <Head columns={["User", "Change"]} />
-          <tbody>
-            {rows.slice(0, MOST_SHOWN).map((item) => (
-              <tr key={item.name}>
-                <td className={t["name"]}>{item.name}</td>
-                <td className={t["grow"]}>
-                  {describe(item, zone) ?? (deletes ? "Deleted" : "Created")}
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </TableFrame>
-      ) : null}
+      <BulkItems items={items} fallback={deletes(previewed) ? "Deleted" : "Created"} />
     </>
   );
-}
-
-function describe(item: BulkItem, zone: string): string | undefined {
-  if (hasFailed(item)) {
-    return item.problem?.detail ?? "Not tried, because time ran out or an earlier write failed.";
-  }
-  return item.fields
-    ?.filter(({ field }) => !HIDDEN.has(field))
-    .map(
-      ({ field, from, to }) =>
-        `${LABELS[field] ?? sentence(field)}: ${shown(field, from, zone)} → ${shown(field, to, zone)}`,
-    )
-    .join("; ");
-}
-
-function shown(field: string, json: string, zone: string): string {
-  const value: unknown = JSON.parse(json);
-  if (value === null || value === "" || (value === 0 && field === "dataLimitBytes")) {
-    return "none";
-  }
-  if (typeof value === "string") {
-    return field === "expiresAt" ? inZone(value, zone) : value;
-  }
-  return field.endsWith("Bytes") ? bytes(Number(value)) : json;
 }

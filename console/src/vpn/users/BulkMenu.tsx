@@ -1,16 +1,15 @@
 import { ChevronDown, Download, ListFilter, Upload } from "lucide-react";
 import { useState } from "react";
-import { ApiProblem, asProblem } from "~/platform/api/problem";
+import { ApiProblem } from "~/platform/api/problem";
 import { Button } from "~/platform/ui/Button";
 import { FieldFrame } from "~/platform/ui/Field";
 import { Menu, MenuItem } from "~/platform/ui/Menu";
-import { warn } from "~/platform/ui/toasts";
-import { saveFile } from "~/platform/util/saveFile";
-import { exportCsv } from "./bulk";
+
 import { BulkDialog } from "./BulkDialog";
 import { ChangeUsers } from "./ChangeUsers";
+import { csvChange, exportCsv } from "./csv";
 
-const MAX_CSV_BYTES = 1_500_000;
+const MAX_CSV_BYTES = 256 * 1024 * 1024;
 
 /** The actions on many users that need no selection. */
 export function BulkMenu({ reason }: { reason: string | undefined }) {
@@ -29,7 +28,7 @@ export function BulkMenu({ reason }: { reason: string | undefined }) {
         <MenuItem icon={<Upload size={14} />} reason={reason} onSelect={() => setOpen("csv")}>
           Import CSV…
         </MenuItem>
-        <MenuItem icon={<Download size={14} />} onSelect={download}>
+        <MenuItem icon={<Download size={14} />} onSelect={() => exportCsv({ filter: undefined })}>
           Export all as CSV
         </MenuItem>
       </Menu>
@@ -39,20 +38,13 @@ export function BulkMenu({ reason }: { reason: string | undefined }) {
   );
 }
 
-function download() {
-  exportCsv().then(
-    (file) => saveFile("users.csv", file),
-    (error: unknown) => warn("The users are not exported", asProblem(error).detail),
-  );
-}
-
 function ImportCsv(props: { onClose(): void }) {
   const [file, setFile] = useState<File>();
   return (
     <BulkDialog
       title="Import users from CSV"
-      reason={file && file.size <= MAX_CSV_BYTES ? undefined : "Choose a file of at most 1.5 MB."}
-      request={async () => ({ action: "csv", csv: utf8(await file?.arrayBuffer()) })}
+      reason={file && file.size <= MAX_CSV_BYTES ? undefined : "Choose a file of at most 256 MiB."}
+      change={async () => csvChange(utf8(await file?.arrayBuffer()))}
       onClose={props.onClose}
     >
       <FieldFrame

@@ -1,12 +1,12 @@
 import { apiPath } from "~/platform/api/paths";
-import type { User } from "~/platform/api/types/vpn";
+
 import { byId } from "~/platform/forms/choices";
 import { QuickPicks } from "~/platform/forms/QuickPicks";
 import { useLocalForm } from "~/platform/forms/useForm";
 import { useList } from "~/platform/live/useList";
 import { parseBytes } from "~/platform/util/bytes";
 import { plural } from "~/platform/util/words";
-import { type BulkRequest, matching, target } from "./bulk";
+import { type BulkRequest, changeOf, type Selection } from "./bulk";
 import { BulkDialog } from "./BulkDialog";
 
 export const CHANGES = [
@@ -32,8 +32,13 @@ const STATES = ["Active", "Limited", "Expired", "Disabled"].map((label) => ({
 }));
 
 /** Changes the given users, or else those that match a filter. */
-export function ChangeUsers(props: { users?: readonly User[]; change: Change; onClose(): void }) {
-  const { users } = props;
+export function ChangeUsers(props: {
+  selection?: Selection;
+  change: Change;
+  onStarted?(): void;
+  onClose(): void;
+}) {
+  const { selection } = props;
   const form = useLocalForm({
     change: props.change,
     filter: "",
@@ -47,17 +52,16 @@ export function ChangeUsers(props: { users?: readonly User[]; change: Change; on
   const write = writeOf(values);
   return (
     <BulkDialog
-      title={users ? `Change ${plural(users.length, "user")}` : "Change users by filter"}
+      title={selection ? `Change ${plural(selection.count, "user")}` : "Change users by filter"}
       form={form}
       reason={write.missing}
-      request={async () => ({
-        action: write.action,
-        body: write.body,
-        items: users?.map(target) ?? (await matching(values.filter)),
-      })}
+      change={() =>
+        changeOf({ action: write.action, body: write.body }, selection ?? { filter: values.filter })
+      }
+      onStarted={props.onStarted}
       onClose={props.onClose}
     >
-      {users ? null : (
+      {selection ? null : (
         <div>
           <form.Text
             name="filter"

@@ -1,6 +1,7 @@
 import { useEffect } from "react";
 import { useSession } from "~/platform/session/session";
-import { useItems } from "~/platform/live/hooks";
+import { useItems, useLive } from "~/platform/live/hooks";
+import { hasEnded } from "~/platform/operations/words";
 import { Notice } from "~/platform/ui/Notice";
 import { bytes } from "~/platform/util/bytes";
 import { plural } from "~/platform/util/words";
@@ -9,14 +10,14 @@ import { plural } from "~/platform/util/words";
 export function QuotaNotice() {
   const { session, refresh } = useSession();
   const { reseller } = session;
-  const { items } = useItems("users");
-  const handedOut =
-    reseller && `${items.length} ${items.reduce((sum, user) => sum + user.dataLimitBytes, 0)}`;
+  const { written } = useLive();
+  const running = useItems("operations").items.filter((each) => !hasEnded(each)).length;
+  const changes = reseller && `${written} ${running}`;
   useEffect(() => {
-    if (handedOut !== undefined) {
+    if (changes !== undefined) {
       refresh();
     }
-  }, [handedOut, refresh]);
+  }, [changes, refresh]);
   if (reseller === undefined) {
     return null;
   }

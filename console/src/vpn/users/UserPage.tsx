@@ -1,8 +1,6 @@
 import { exact } from "~/platform/util/time";
-import { useQuery } from "@tanstack/react-query";
 import { Pencil, QrCode } from "lucide-react";
-import { call } from "~/platform/api/client";
-import { SELF, apiPath } from "~/platform/api/paths";
+import { SELF } from "~/platform/api/paths";
 import { asProblem } from "~/platform/api/problem";
 import type { User } from "~/platform/api/types/vpn";
 import { useSession } from "~/platform/session/session";
@@ -10,9 +8,6 @@ import { useWriteReason } from "~/platform/session/useWriteReason";
 import { resetLabel } from "~/vpn/plans/terms";
 import { InfoCard } from "~/platform/kinds/KindPage";
 import { itemPage } from "~/platform/kinds/kindPages";
-import { useItems, useLive } from "~/platform/live/hooks";
-import type { Listed } from "~/platform/live/useList";
-import { useUsersStream } from "./useUsersStream";
 import { Notice } from "~/platform/ui/Notice";
 import { State } from "~/platform/ui/State";
 import { useNow } from "~/platform/util/useNow";
@@ -21,7 +16,7 @@ import { useTraffic } from "./TrafficDialog";
 import { Usage } from "./Usage";
 import { UserMenu, secretReason } from "./UserMenu";
 import { Expiry } from "./UserRow";
-import { useUserCount } from "./useUsers";
+import { useUser } from "./useUsers";
 import { useUserVerbs } from "./useUserVerbs";
 
 type Props = { item: User };
@@ -75,26 +70,6 @@ export default itemPage<User>({
   Menu: Actions,
   Cards: RecentTraffic,
 });
-
-/** Reads one user into the live store, because a cluster with many users does not stream them. */
-function useUser(id = ""): Listed<User> {
-  const { store } = useLive();
-  useUsersStream(useUserCount().allLoaded, useSession().ended);
-  const { isSuccess, error } = useQuery({
-    queryKey: ["users", "one", id],
-    queryFn: async ({ signal }) => {
-      const user = await call(apiPath("users/{user}", id), { signal });
-      store.put("users", user);
-      return user;
-    },
-    gcTime: 0,
-    retry: false,
-  });
-  const { items } = useItems("users");
-  const missing = error !== null && asProblem(error).status === 404;
-  const known = isSuccess || missing || items.some((user) => user.id === id);
-  return { items: known ? items : undefined, error: missing ? null : error, again: () => {} };
-}
 
 function lastConnection({ lastConnection: last }: User): string {
   return last ? [exact(last.at), last.nodeName].filter(Boolean).join(", to ") : "Never";

@@ -22,7 +22,7 @@ export const UserRow = memo(function UserRow(props: {
   reason: string | undefined;
   /** Why the current account may not see subscription URLs. */
   secret: string | undefined;
-  onChoose(event: unknown): void;
+  onChoose(user: User): void;
   onOpen(user: User): void;
   onVerb(user: User, verb: UserVerb): void;
 }) {
@@ -35,7 +35,7 @@ export const UserRow = memo(function UserRow(props: {
           type="checkbox"
           aria-label={`Choose ${user.name}`}
           checked={chosen}
-          onChange={props.onChoose}
+          onChange={() => props.onChoose(user)}
         />
       </td>
       <td className={styles["who"]}>

@@ -135,22 +135,44 @@ describe("a cluster without users", () => {
   });
 });
 
-describe("more users than are streamed", () => {
+describe("thousands of users", () => {
   test.override({ seed: "manyUsers" });
 
-  test("are paged, searched on the server, and editable", async ({ page, enter }) => {
+  test("are paged, searched, sorted and filtered by the master", async ({
+    page,
+    enter,
+    cluster,
+  }) => {
+    await cluster.api("PATCH", "users/yara.nassar.9", { enabled: false, note: "Refund in May" });
     await enter(PAGE);
-    await expect(page.getByText("2,400 users, by name.")).toBeVisible();
     await expect(page.getByRole("row")).toHaveCount(101);
-    await page.getByRole("button", { name: "Show more" }).click();
+    await page.getByRole("button", { name: "Show 100 more of 2,400" }).click();
     await expect(page.getByRole("row")).toHaveCount(201);
-    await page.getByLabel("Search users").fill("chen.wei.4");
-    await expect(page.getByRole("row")).toHaveCount(12);
-    await edit(page, "chen.wei.40");
+    await page.getByRole("button", { name: "Name", exact: true }).click();
+    await expect(row(page, "yara.nassar.8")).toBeVisible();
+    await page.getByRole("button", { name: /^Disabled/ }).click();
+    await expect(page.getByRole("row")).toHaveCount(2);
+    await page.getByRole("button", { name: /^All/ }).click();
+    await page.getByLabel("Search users").fill("may refund");
+    await expect(page.getByRole("row")).toHaveCount(2);
+    await edit(page, "yara.nassar.9");
     await page.getByLabel("Data limit", { exact: true }).fill("1.5 TB");
     await page.getByRole("button", { name: "Save" }).click();
-    await expect(row(page, "chen.wei.40")).toContainText("of 1.5 TB");
-    await page.getByLabel("Search users").fill("nobody at all");
-    await expect(page.getByText("No users match")).toBeVisible();
+    await expect(row(page, "yara.nassar.9")).toContainText("of 1.5 TB");
+  });
+
+  test("are changed in one operation, also those who are not shown", async ({
+    page,
+    enter,
+    network,
+  }) => {
+    await enter(`${PAGE}?q=van`);
+    await page.getByLabel("Select all").click();
+    await expect(page.getByText("120 users chosen")).toBeVisible();
+    await page.getByRole("toolbar").getByRole("button", { name: "Disable…" }).click();
+    await page.getByRole("button", { name: "Preview" }).click();
+    await page.getByRole("button", { name: "Change 120 users" }).click();
+    await expect(dialogOf(page)).toContainText("120 of 120 users changed.");
+    expect(network.bodies("POST").at(-1)).toMatchObject({ filter: "any~van" });
   });
 });

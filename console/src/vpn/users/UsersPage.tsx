@@ -1,5 +1,5 @@
 import { ChartColumn, Plus, Users } from "lucide-react";
-import { useCallback, useMemo } from "react";
+import { type ReactNode, useCallback, useState } from "react";
 import { asProblem } from "~/platform/api/problem";
 import type { User } from "~/platform/api/types/vpn";
 import { useSession } from "~/platform/session/session";
@@ -15,9 +15,11 @@ import { Segments } from "~/platform/ui/Segments";
 import { Skeleton } from "~/platform/ui/Skeleton";
 import { useParam } from "~/platform/util/useParam";
 import { useSettled } from "~/platform/util/useSettled";
-import { plural } from "~/platform/util/words";
+import type { Selection } from "./bulk";
 import { BulkMenu } from "./BulkMenu";
-import { FILTERS, asFilter, countsOf, fits, matches } from "./filter";
+import { BulkNotices } from "./BulkProgress";
+import { type Change, ChangeUsers } from "./ChangeUsers";
+import { FILTERS, asFilter, parseSort, sortOf, sortText } from "./filter";
 import { QuotaNotice } from "./QuotaNotice";
 import { secretReason } from "./UserMenu";
 import styles from "./UsersPage.module.css";
@@ -26,29 +28,14 @@ import { useUsers } from "./useUsers";
 import { useUserVerbs } from "./useUserVerbs";
 
 const SETTLED_MILLIS = 250;
+const PAGE = 100;
+const MOST_SHOWN = 1000;
 
 export default function UsersPage() {
-  const { ended, session } = useSession();
+  const { session } = useSession();
   const { show } = useDialog();
-  const verb = useUserVerbs();
   const zone = useTimeZone();
   const reason = useWriteReason("users");
-  const [query, setQuery] = useParam("q", { replace: true });
-  const [state, setState] = useParam("state", { replace: true });
-  const filter = asFilter(state);
-  const searchText = useSettled((query ?? "").trim(), SETTLED_MILLIS);
-  const users = useUsers(searchText, ended);
-  const { items, synced, allLoaded } = users;
-  const counts = useMemo(() => countsOf(items), [items]);
-  const found = useMemo(
-    () =>
-      allLoaded ? items.filter((u) => fits(u, filter) && matches(u, (query ?? "").trim())) : items,
-    [allLoaded, items, filter, query],
-  );
-  const some = allLoaded ? items.length > 0 : users.total > 0;
-  const secret = secretReason(session);
-  const open = useCallback((user: User) => show("user-link", user.id), [show]);
-
   const create = (
     <Button
       look="primary"
@@ -78,60 +65,103 @@ export default function UsersPage() {
       }
     >
       <QuotaNotice />
-      {users.error ? <Notice tone="bad">{asProblem(users.error).detail}</Notice> : null}
-      {!synced && !users.error ? <Skeleton rows={8} /> : null}
-      {synced && !some ? (
+      <BulkNotices />
+      <UserList create={create} />
+    </Page>
+  );
+}
+
+/** The master searches, filters and sorts, however many users there are. */
+function UserList({ create }: { create: ReactNode }) {
+  const { show } = useDialog();
+  const [query, setQuery] = useParam("q", { replace: true });
+  const [stateText, setState] = useParam("state", { replace: true });
+  const [order, setOrder] = useParam("sort", { replace: true });
+  const state = asFilter(stateText);
+  const sort = parseSort(order);
+  const search = useSettled((query ?? "").trim(), SETTLED_MILLIS);
+  const [limit, setLimit] = useState(PAGE);
+  const [changing, setChanging] = useState<{ selection: Selection; change: Change }>();
+  const [changes, setChanges] = useState(0);
+  const { page, error, outdated } = useUsers(state, search, sortOf(sort), limit);
+  const table = {
+    sort,
+    reason: useWriteReason("users"),
+    secret: secretReason(useSession().session),
+    onOpen: useCallback((user: User) => show("user-link", user.id), [show]),
+    onVerb: useUserVerbs(),
+  };
+  const problem = error ? <Notice tone="bad">{asProblem(error).detail}</Notice> : null;
+  const nobody = page?.total === 0 && page.filter === undefined && !query && state === "all";
+  const showAll = () => {
+    setQuery(null);
+    setState(null);
+  };
+  return (
+    <>
+      {problem}
+      {nobody ? (
         <Empty title="No user yet" icon={<Users size={18} />} action={create}>
           Create one, then hand over the subscription URL or show the QR code.
         </Empty>
       ) : null}
-      {synced && some ? (
+      {!page && !error ? <Skeleton rows={8} /> : null}
+      {(page ?? error) && !nobody ? (
         <div className={styles["filters"]}>
-          {allLoaded ? (
-            <Segments
-              label="State"
-              value={filter}
-              choices={FILTERS.map((f) => ({ ...f, count: counts[f.value] }))}
-              onChange={(v) => setState(v === "all" ? null : v)}
-            />
-          ) : (
-            <p className={styles["many"]}>
-              {plural(users.total, "user")}, by name. The search looks through the names of all.
-            </p>
-          )}
+          <Segments
+            label="State"
+            value={state}
+            choices={FILTERS.map((each) => ({ ...each, count: page?.counts[each.value] ?? 0 }))}
+            onChange={(value) => setState(value === "all" ? null : value)}
+          />
           <SearchField label="Search users" value={query ?? ""} onChange={setQuery} />
         </div>
       ) : null}
-      {found.length > 0 ? (
+      {page && page.users.length > 0 ? (
         <UsersTable
-          users={found}
-          reason={reason}
-          secret={secret}
-
-          allLoaded={allLoaded}
-          more={users.more}
-          busy={users.busy}
-          onOpen={open}
-          onVerb={verb}
+          {...table}
+          // A selection belongs to the list in which it was made.
+          key={`${changes} ${page.filter}`}
+          users={page.users}
+          filter={page.filter}
+          total={page.total}
+          footer={
+            page.total > page.users.length && (
+              <MoreUsers
+                shown={page.users.length}
+                total={page.total}
+                busy={outdated}
+                onMore={() => setLimit(limit + PAGE)}
+              />
+            )
+          }
+          onSort={(next) => setOrder(sortText(next))}
+          onChange={(selection, change) => setChanging({ selection, change })}
         />
       ) : null}
-      {synced && some && found.length === 0 && !users.busy ? (
-        <Empty
-          title="No users match"
-          action={
-            <Button
-              onClick={() => {
-                setQuery(null);
-                setState(null);
-              }}
-            >
-              Show all
-            </Button>
-          }
-        >
-          {allLoaded ? "Try a part of the name or of the note." : "Try a part of the name."}
+      {page?.users.length === 0 && !nobody && !outdated ? (
+        <Empty title="No users match" action={<Button onClick={showAll}>Show all</Button>}>
+          Try a part of the name, note, plan, reseller or Telegram id.
         </Empty>
       ) : null}
-    </Page>
+      {changing ? (
+        <ChangeUsers
+          {...changing}
+          onStarted={() => setChanges(changes + 1)}
+          onClose={() => setChanging(undefined)}
+        />
+      ) : null}
+    </>
+  );
+}
+
+function MoreUsers(props: { shown: number; total: number; busy: boolean; onMore(): void }) {
+  const total = props.total.toLocaleString("en");
+  return props.shown >= MOST_SHOWN ? (
+    `The first ${props.shown.toLocaleString("en")} of ${total}. Search or sort to find the others.`
+  ) : (
+    <Button size="small" look="quiet" busy={props.busy} onClick={props.onMore}>
+      Show {Math.min(PAGE, props.total - props.shown)} more of {total}
+    </Button>
   );
 }

@@ -1,117 +1,92 @@
-import { type RowSelectionState, useTable } from "@tanstack/react-table";
 import { ArrowDown, ArrowUp } from "lucide-react";
-import { useMemo, useState } from "react";
+import { type ReactNode, useCallback, useState } from "react";
 import type { User } from "~/platform/api/types/vpn";
-import { Button } from "~/platform/ui/Button";
 import { TableFrame } from "~/platform/ui/Table";
 import { useNow } from "~/platform/util/useNow";
-import { useParam } from "~/platform/util/useParam";
+import type { Selection } from "./bulk";
 import { BulkBar } from "./BulkBar";
-import { columns } from "./columns";
-import { features } from "./features";
-import { parseSort, sortText } from "./filter";
+import type { Change } from "./ChangeUsers";
+import { COLUMNS, type Sort } from "./filter";
 import { UserRow } from "./UserRow";
 import styles from "./UsersTable.module.css";
 import type { UserVerb } from "./useUserVerbs";
 
-/** Rows rendered per "Show more", so that 100,000 users do not stall the page. */
-const PAGE = 100;
-
+/** The first users of a list. "Select all" takes the whole list, also those who are not shown. */
 export function UsersTable(props: {
   users: readonly User[];
+  /** Selects the whole list in the API. */
+  filter: string | undefined;
+  total: number;
+  sort: Sort;
+  footer: ReactNode;
   reason: string | undefined;
   secret: string | undefined;
-  /** False if the list is paged by the server, in which case it keeps the server's order. */
-  allLoaded: boolean;
-  more: (() => void) | undefined;
-  busy: boolean;
+  onSort(sort: Sort): void;
+  onChange(selection: Selection, change: Change): void;
   onOpen(user: User): void;
   onVerb(user: User, verb: UserVerb): void;
 }) {
-  const { users, reason, allLoaded, more, onOpen, onVerb } = props;
+  const { users, filter, total, sort, reason } = props;
   const now = useNow();
-  const [sort, setSort] = useParam("sort", { replace: true });
-  const [rowSelection, setRowSelection] = useState<RowSelectionState>({});
-  const [shown, setShown] = useState(PAGE);
-  const sorting = useMemo(() => (allLoaded ? [parseSort(sort)] : []), [allLoaded, sort]);
-  const table = useTable({
-    features,
-    columns,
-    data: users,
-    getRowId: (user) => user.id,
-    enableSorting: allLoaded,
-    enableSortingRemoval: false,
-    enableMultiSort: false,
-    state: { sorting, rowSelection },
-    onSortingChange: (update) => {
-      const next = typeof update === "function" ? update(sorting) : update;
-      setSort(sortText(next[0]));
-    },
-    onRowSelectionChange: setRowSelection,
-  });
-  const rows = table.getRowModel().rows;
-  const hidden = allLoaded ? Math.max(0, rows.length - shown) : 0;
-  const chosen = rows.filter((row) => row.getIsSelected()).map((row) => row.original);
+  const [chosen, setChosen] = useState<"all" | ReadonlyMap<string, User>>(new Map());
+  const toggle = useCallback(
+    (user: User) =>
+      setChosen((before) => {
+        const next = new Map(before === "all" ? users.map((each) => [each.id, each]) : before);
+        return next.delete(user.id) ? next : next.set(user.id, user);
+      }),
+    [users],
+  );
+  const shown = new Map(users.map((user) => [user.id, user]));
+  const selection: Selection =
+    chosen === "all"
+      ? { filter, count: total }
+      : {
+          users: [...chosen.values()].map((user) => shown.get(user.id) ?? user),
+          count: chosen.size,
+        };
   return (
     <>
-      {chosen.length > 0 ? (
+      {selection.count > 0 ? (
         <BulkBar
-          users={chosen}
+          selection={selection}
           reason={reason}
-
-          onClear={() => setRowSelection({})}
+          onChange={(change) => props.onChange(selection, change)}
+          onClear={() => setChosen(new Map())}
         />
       ) : null}
-      <TableFrame
-        label="Users"
-        footer={
-          hidden > 0 || more !== undefined ? (
-            <Button
-              size="small"
-              look="quiet"
-              busy={props.busy}
-              onClick={more ?? (() => setShown(shown + PAGE))}
-            >
-              {hidden > 0
-                ? `Show ${Math.min(PAGE, hidden)} more of ${rows.length.toLocaleString("en")}`
-                : "Show more"}
-            </Button>
-          ) : null
-        }
-      >
+      <TableFrame label="Users" footer={props.footer}>
         <thead>
           <tr>
             <th scope="col" className={styles["pick"]}>
               <input
                 type="checkbox"
                 aria-label="Select all"
-                checked={table.getIsAllRowsSelected()}
-                onChange={table.getToggleAllRowsSelectedHandler()}
+                checked={chosen === "all"}
+                onChange={() => setChosen(chosen === "all" ? new Map() : "all")}
               />
             </th>
-            {table.getFlatHeaders().map((header) => {
-              const order = header.column.getIsSorted();
+            {COLUMNS.map((column) => {
+              const sorted = column === sort.column;
+              // The largest amounts are wanted first.
+              const desc = sorted
+                ? !sort.desc
+                : column.id === "usedBytes" || column.id === "online";
+              const Arrow = sort.desc ? ArrowDown : ArrowUp;
               return (
                 <th
-                  key={header.id}
+                  key={column.id}
                   scope="col"
-                  aria-sort={
-                    order === "asc" ? "ascending" : order === "desc" ? "descending" : "none"
-                  }
+                  aria-sort={sorted ? (sort.desc ? "descending" : "ascending") : "none"}
                 >
-                  {allLoaded ? (
-                    <button
-                      type="button"
-                      className={styles["sort"]}
-                      onClick={header.column.getToggleSortingHandler()}
-                    >
-                      {String(header.column.columnDef.header)}
-                      {order === "asc" ? <ArrowUp size={12} aria-hidden /> : null}
-                      {order === "desc" ? <ArrowDown size={12} aria-hidden /> : null}
-                    </button>
-                  ) : (
-                    String(header.column.columnDef.header)
-                  )}
+                  <button
+                    type="button"
+                    className={styles["sort"]}
+                    onClick={() => props.onSort({ column, desc })}
+                  >
+                    {column.header}
+                    {sorted ? <Arrow size={12} aria-hidden /> : null}
+                  </button>
                 </th>
               );
             })}
@@ -121,17 +96,17 @@ export function UsersTable(props: {
           </tr>
         </thead>
         <tbody>
-          {(allLoaded ? rows.slice(0, shown) : rows).map((row) => (
+          {users.map((user) => (
             <UserRow
-              key={row.id}
-              user={row.original}
-              chosen={row.getIsSelected()}
+              key={user.id}
+              user={user}
+              chosen={chosen === "all" || chosen.has(user.id)}
               now={now}
               reason={reason}
               secret={props.secret}
-              onChoose={row.getToggleSelectedHandler()}
-              onOpen={onOpen}
-              onVerb={onVerb}
+              onChoose={toggle}
+              onOpen={props.onOpen}
+              onVerb={props.onVerb}
             />
           ))}
         </tbody>

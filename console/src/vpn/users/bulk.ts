@@ -1,57 +1,73 @@
 import { call } from "~/platform/api/client";
 import type { AnswerOf, BodyOf } from "~/platform/api/operations";
 import { apiPath } from "~/platform/api/paths";
+import { asProblem } from "~/platform/api/problem";
 import type { User } from "~/platform/api/types/vpn";
 
 export type BulkRequest = BodyOf<"users:bulk", "POST">;
-export type BulkItem = AnswerOf<"users:bulk", "POST">["items"][number];
+export type BulkResult = AnswerOf<"users:bulk", "POST">;
+export type BulkItem = BulkResult["items"][number];
 
-const ITEMS_PER_REQUEST = 500;
+/** Some users, or all that a filter of the API selects; without one, everybody. */
+export type Selected = { users: readonly User[] } | { filter: string | undefined };
+export type Selection = Selected & { count: number };
 
-/** With its revision, a user is changed only as previewed, and only once. */
-export const target = ({ name, revision }: User) => ({ name, revision });
-
-/** All users that match a filter of the API; without one, everybody. */
-export async function matching(filter: string) {
-  const found: ReturnType<typeof target>[] = [];
-  let next: string | undefined;
-  do {
-    const page = await call(apiPath("users"), {
-      query: { filter: filter || undefined, continue: next },
-    });
-    found.push(...page.items.map(target));
-    next = page.continue || undefined;
-  } while (next !== undefined);
-  return found;
+/** A change in the requests that it needs, and the number of its items if it has several. */
+export interface BulkChange {
+  parts: readonly [BulkRequest, ...BulkRequest[]];
+  items?: number;
 }
 
-/** Sends a request in parts, and returns the result for each user. */
-export async function sendBulk(
-  request: BulkRequest,
-  plan: boolean,
+/** Returns a write to a selection. With its revision, a user is changed only as seen, and only once. */
+export function changeOf(write: BulkRequest, selection: Selected): BulkChange {
+  const selected =
+    "users" in selection
+      ? { items: selection.users.map(({ name, revision }) => ({ name, revision })) }
+      : { filter: selection.filter || "name!=" };
+  return { parts: [{ ...write, ...selected }] };
+}
+
+/** Tries the first items of a change. */
+export async function preview({ parts, items }: BulkChange): Promise<BulkResult> {
+  const result = await call(apiPath("users:bulk"), {
+    method: "POST",
+    query: { plan: true, background: true },
+    body: parts[0],
+  });
+  return parts.length > 1 && items ? { ...result, waiting: items - result.items.length } : result;
+}
+
+/**
+ * Hands a change to the master, which answers with its result or with an operation. If a part is refused or the signal
+ * aborts, nothing is changed.
+ */
+export async function start(
+  { parts }: BulkChange,
+  previewed: BulkResult,
   requestId: string,
-): Promise<BulkItem[]> {
-  const results: BulkItem[] = [];
-  for (let from = 0; from < (request.items?.length ?? 1); from += ITEMS_PER_REQUEST) {
-    const answer = await call(apiPath("users:bulk"), {
+  signal: AbortSignal,
+): Promise<BulkResult> {
+  const send = (part: BulkRequest, index: number, operation?: string) => {
+    signal.throwIfAborted();
+    const revision = part.filter === undefined ? undefined : previewed.revision;
+    return call(apiPath("users:bulk"), {
       method: "POST",
-      query: { plan },
-      body: { ...request, items: request.items?.slice(from, from + ITEMS_PER_REQUEST) },
-      requestId: `${requestId}-${from}`,
+      query: { background: true },
+      body: { ...part, revision, operation, more: index < parts.length - 1 },
+      requestId: `${requestId}-${index}`,
     });
-    results.push(...answer.items);
+  };
+  const first = await send(parts[0], 0);
+  const id = first.operation?.id;
+  try {
+    for (const [index, part] of parts.slice(1).entries()) {
+      await send(part, index + 1, id);
+    }
+  } catch (error) {
+    if (id !== undefined && (signal.aborted || asProblem(error).status === 400)) {
+      await call(apiPath("operations/{operation}:cancel", id), { method: "POST" });
+    }
+    throw error;
   }
-  return results;
-}
-
-/** All users as CSV. Excel needs the byte order mark to read UTF-8. */
-export async function exportCsv(): Promise<string> {
-  let file = "\uFEFF";
-  let next: string | undefined;
-  do {
-    const page = await call(apiPath("users:csv"), { query: { continue: next } });
-    file += page.csv;
-    next = page.next;
-  } while (next !== undefined);
-  return file;
+  return first;
 }

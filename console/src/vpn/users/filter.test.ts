@@ -1,6 +1,7 @@
-import { describe, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import type { User } from "~/platform/api/types/vpn";
-import { countsOf, fits, matches, parseSort, sortText, usedShare } from "./filter";
+import { csvChange } from "./csv";
+import { filterOf, parseSort, sortOf, sortText, usedShare } from "./filter";
 
 function user(name: string, fields: Partial<User> = {}): User {
   return {
@@ -17,6 +18,7 @@ function user(name: string, fields: Partial<User> = {}): User {
     downBytes: 0,
     addedBytes: 0,
     refusals: [],
+    lifted: [],
     topUpBytes: 0,
     labels: {},
     routeNames: [],
@@ -28,39 +30,25 @@ function user(name: string, fields: Partial<User> = {}): User {
   };
 }
 
-describe("searching users", () => {
-  it("requires every word in the name, note or id", () => {
-    const anna = user("anna.berg", { note: "Paid by invoice" });
-    expect([matches(anna, "anna"), matches(anna, "ANNA invoice"), matches(anna, "anna x")]).toEqual(
-      [true, true, false],
-    );
-    expect(matches(anna, "")).toBe(true);
-    expect(matches(anna, "id-anna")).toBe(true);
-  });
-
-  it("counts users by state and online status", () => {
-    const users = [
-      user("a", { online: 2 }),
-      user("b", { status: { state: "limited", since: "" } }),
-      user("c"),
-    ];
-    expect(countsOf(users)).toEqual({
-      all: 3,
-      online: 1,
-      active: 2,
-      onHold: 0,
-      limited: 1,
-      expired: 0,
-      disabled: 0,
-    });
-    expect(users.filter((u) => fits(u, "online")).map((u) => u.name)).toEqual(["a"]);
-  });
+it("a search and a state become terms of a filter", () => {
+  expect(filterOf("all", " ")).toBeUndefined();
+  expect(filterOf("online", "")).toBe("online>0");
+  expect(filterOf("expired", "anna a,b")).toBe("any~anna,any~a\\,b,status.state=expired");
 });
 
 it("the sort order survives a round trip through the URL", () => {
-  expect(parseSort("usedBytes.desc")).toEqual({ id: "usedBytes", desc: true });
-  expect(sortText({ id: "usedBytes", desc: true })).toBe("usedBytes.desc");
+  expect(sortText(parseSort("state.desc"))).toBe("state.desc");
+  expect(sortOf(parseSort("state.desc"))).toBe("-status.state");
   expect(sortText(parseSort("drop table"))).toBeNull();
+});
+
+it("a file is cut between rows, and each part has the names of the columns", () => {
+  const rows = Array.from({ length: 2001 }, (_, i) => `u${i},"two\nlines"\r\n`);
+  const { parts, items } = csvChange(`name,note\r\n${rows.join("")}`);
+  expect(items).toBe(2001);
+  expect(parts.slice(1)).toEqual([
+    { action: "csv", csv: 'name,note\r\nu2000,"two\nlines"\r\n', rowsBefore: 2000 },
+  ]);
 });
 
 it("a user without a limit has no used share", () => {

@@ -23,39 +23,17 @@ export function asFilter(text: string | null): UserFilter {
   return FILTERS.find((f) => f.value === text)?.value ?? "all";
 }
 
-export function fits(user: User, filter: UserFilter): boolean {
-  if (filter === "all") {
-    return true;
-  }
-  return filter === "online" ? user.online > 0 : user.status.state === filter;
-}
+/** The API takes 16 terms, and a state is one. */
+const MOST_WORDS = 15;
 
-/** Every word of the query must occur in the name, note, plan, owner, id or Telegram id. */
-export function matches(user: User, query: string): boolean {
-  const text = [user.name, user.note, user.planName, user.ownerName, user.id, user.telegramId]
-    .join(" ")
-    .toLowerCase();
-  return query
-    .toLowerCase()
-    .split(/\s+/)
-    .every((word) => text.includes(word));
-}
-
-export function countsOf(users: readonly User[]): Record<UserFilter, number> {
-  const counts: Record<UserFilter, number> = {
-    all: users.length,
-    online: 0,
-    active: 0,
-    onHold: 0,
-    limited: 0,
-    expired: 0,
-    disabled: 0,
-  };
-  for (const user of users) {
-    counts[user.status.state] += 1;
-    counts.online += user.online > 0 ? 1 : 0;
+/** The filter of the API for a state and a search, whose words must all occur; undefined for everybody. */
+export function filterOf(state: UserFilter, search: string): string | undefined {
+  const words = search.replaceAll("\\", " ").split(/\s+/).filter(Boolean).slice(0, MOST_WORDS);
+  const terms = words.map((word) => `any~${word.replace(/^=+/, "").replaceAll(",", "\\,")}`);
+  if (state !== "all") {
+    terms.push(state === "online" ? "online>0" : `status.state=${state}`);
   }
-  return counts;
+  return terms.join(",") || undefined;
 }
 
 /** Used share of the limit; null without a limit. */
@@ -68,17 +46,32 @@ export function allowedBytes(user: User): number {
   return user.dataLimitBytes + user.topUpBytes;
 }
 
-/** Parses a sort parameter such as "usedBytes.desc"; anything invalid sorts by name. */
-export function parseSort(text: string | null): { id: string; desc: boolean } {
-  const match = /^(name|state|usedBytes|expiresAt|online)(\.desc)?$/.exec(text ?? "");
-  return match === null
-    ? { id: "name", desc: false }
-    : { id: match[1] ?? "name", desc: match[2] !== undefined };
+/** The columns by which users can be sorted, with their fields in the API. */
+export const COLUMNS = [
+  { id: "name", header: "Name", field: "name" },
+  { id: "state", header: "State", field: "status.state" },
+  { id: "usedBytes", header: "Used", field: "usedBytes" },
+  { id: "expiresAt", header: "Expires", field: "expiresAt" },
+  { id: "online", header: "Online", field: "online" },
+] as const;
+
+export interface Sort {
+  column: (typeof COLUMNS)[number];
+  desc: boolean;
 }
 
-export function sortText(sort: { id: string; desc: boolean } | undefined): string | null {
-  if (sort === undefined || (sort.id === "name" && !sort.desc)) {
-    return null;
-  }
-  return `${sort.id}${sort.desc ? ".desc" : ""}`;
+/** Parses a sort parameter such as "usedBytes.desc"; anything invalid sorts by name. */
+export function parseSort(text: string | null): Sort {
+  const [id, direction] = (text ?? "").split(".");
+  const column = COLUMNS.find((each) => each.id === id);
+  return { column: column ?? COLUMNS[0], desc: column !== undefined && direction === "desc" };
+}
+
+export function sortText({ column, desc }: Sort): string | null {
+  return column.id === "name" && !desc ? null : `${column.id}${desc ? ".desc" : ""}`;
+}
+
+/** The order as the API takes it; undefined for its own, by name. */
+export function sortOf(sort: Sort): string | undefined {
+  return sortText(sort) === null ? undefined : `${sort.desc ? "-" : ""}${sort.column.field}`;
 }

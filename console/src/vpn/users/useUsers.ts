@@ -1,85 +1,90 @@
-import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
+import { keepPreviousData, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useMemo } from "react";
 import { call } from "~/platform/api/client";
 import { apiPath } from "~/platform/api/paths";
+import { asProblem } from "~/platform/api/problem";
 import type { User } from "~/platform/api/types/vpn";
-import { useSession } from "~/platform/session/session";
 import { useItems, useLive } from "~/platform/live/hooks";
-import { useUsersStream } from "./useUsersStream";
+import type { Listed } from "~/platform/live/useList";
+import { filterOf, type UserFilter } from "./filter";
 
-/** Up to this many users are all streamed. Beyond it, they are fetched page by page. */
-const MOST_FOLLOWED = 2000;
-const PAGE = 100;
+/** There may be too many users to stream, so the master is asked again for those on the screen. */
+const ASKING = { refetchInterval: 3000, staleTime: 0, gcTime: 0 };
 
-export interface Users {
-  items: readonly User[];
-  synced: boolean;
-  error: Error | null;
-  /** How many there are; counts, filters and sorting by column need `allLoaded`. */
-  total: number;
-  allLoaded: boolean;
-  /** Fetches the next page; undefined when there is none. */
-  more: (() => void) | undefined;
-  busy: boolean;
-}
-
-/** How many users there are, and whether they are few enough to be streamed. */
-export function useUserCount() {
-  const self = useItems("clusters").items.find((c) => c.self);
-  const total = useSession().session.reseller?.owned.users ?? self?.counts?.users;
-  return { total, allLoaded: total !== undefined && total <= MOST_FOLLOWED };
-}
-
-/** The users that match a search. With many users, the server does the search. */
-export function useUsers(searchText: string, onSignedOut: () => void): Users {
-  const { total, allLoaded } = useUserCount();
-  const pages = usePages(searchText, total !== undefined && !allLoaded);
-  useUsersStream(allLoaded, onSignedOut);
-  const followed = useItems("users");
-  const items = useMemo(() => {
-    if (allLoaded) {
-      return followed.items;
-    }
-    const known = new Map(followed.items.map((user) => [user.id, user]));
-    return pages.ids.map((id) => known.get(id)).filter((user) => user !== undefined);
-  }, [allLoaded, followed.items, pages.ids]);
-  return {
-    items,
-    synced: allLoaded ? followed.synced : pages.synced,
-    error: allLoaded ? null : pages.error,
-    total: total ?? 0,
-    allLoaded,
-    more: allLoaded ? undefined : pages.more,
-    busy: pages.busy,
-  };
-}
-
-/** Fetches pages of users and adds them to the live store, where dialogs and writes find them. */
-function usePages(searchText: string, enabled: boolean) {
-  const { store, opened } = useLive();
-  const asked = useInfiniteQuery({
-    queryKey: ["users", searchText, opened],
-    queryFn: ({ pageParam, signal }) =>
-      call(apiPath("users"), {
-        query: { limit: PAGE, q: searchText, continue: pageParam || undefined },
-        signal,
-      }),
-    initialPageParam: "",
-    getNextPageParam: (page) => page.continue || undefined,
-    placeholderData: keepPreviousData,
-    enabled,
-  });
-  const pages = asked.data?.pages;
-  const ids = useMemo(() => (pages ?? []).flatMap((p) => p.items.map((u) => u.id)), [pages]);
+/** Asks again at once after this console has written something, or has reconnected. */
+function useRefresh(): void {
+  const { opened, written } = useLive();
+  const queries = useQueryClient();
   useEffect(() => {
-    pages?.forEach((page) => page.items.forEach((user) => store.put("users", user)));
-  }, [pages, store]);
-  const { fetchNextPage } = asked;
+    if (opened + written > 0) {
+      void queries.invalidateQueries({ queryKey: ["users"] });
+    }
+  }, [queries, opened, written]);
+}
+
+/** The first users that the master selects and sorts, and how many the search finds in each state. */
+export function useUsers(
+  state: UserFilter,
+  search: string,
+  sort: string | undefined,
+  limit: number,
+) {
+  const { store } = useLive();
+  useRefresh();
+  const asked = useQuery({
+    ...ASKING,
+    queryKey: ["users", "page", state, search, sort, limit],
+    queryFn: async ({ signal }) => {
+      const filter = filterOf(state, search);
+      const [page, found] = await Promise.all([
+        call(apiPath("users"), { query: { filter, sort, limit }, signal }),
+        call(apiPath("user-counts"), { query: { filter: filterOf("all", search) }, signal }),
+      ]);
+      // Dialogs and writes find them in the store.
+      page.items.forEach((user) => store.put("users", user));
+      const counts: Partial<Record<UserFilter, number>> = {
+        ...found.states,
+        all: found.total,
+        online: found.online,
+      };
+      return { users: page.items, counts, filter, total: counts[state] ?? 0 };
+    },
+    placeholderData: keepPreviousData,
+  });
+  const stored = useItems("users").items;
+  const page = asked.data;
+  const users = useMemo(() => {
+    const newest = new Map(stored.map((user) => [user.id, user]));
+    return page?.users.map((user) => {
+      const known = newest.get(user.id);
+      return known !== undefined && known.revision > user.revision ? known : user;
+    });
+  }, [page, stored]);
   return {
-    ids,
-    synced: asked.isSuccess,
+    page: page && users && { ...page, users },
     error: asked.error,
-    busy: asked.isFetching,
-    more: asked.hasNextPage ? () => void fetchNextPage() : undefined,
+    outdated: asked.isPlaceholderData,
   };
+}
+
+/** Keeps one user in the live store. */
+export function useUser(id = ""): Listed<User> {
+  const { store } = useLive();
+  useRefresh();
+  const { isSuccess, error } = useQuery({
+    ...ASKING,
+    queryKey: ["users", "one", id],
+    queryFn: async ({ signal }) => {
+      const user = await call(apiPath("users/{user}", id), { signal });
+      store.put("users", user);
+      return user;
+    },
+    retry: false,
+  });
+  const { items } = useItems("users");
+  if (error !== null && asProblem(error).status === 404) {
+    return { items: [], error: null, again: () => {} };
+  }
+  const known = isSuccess || items.some((user) => user.id === id);
+  return { items: known ? items : undefined, error, again: () => {} };
 }
