@@ -229,7 +229,7 @@ final class BenchInstallation {
         return new IllegalStateException(command + " failed. The end of its log:\n" + tail);
     }
 
-    private String run(List<String> command) {
+    String run(List<String> command) {
         try {
             Process process = new ProcessBuilder(command)
                     .redirectInput(Path.of("/dev/null").toFile())

@@ -36,6 +36,7 @@ public final class BenchMain {
             "failover/instance",
             "scale/workers",
             "scale/users",
+            "scale/lists",
             "scale/agents",
             "volumes/backups",
             "applications/deploys",
@@ -138,10 +139,12 @@ public final class BenchMain {
             case "scale" -> {
                 WorkersBench.run(report);
                 new SubscriptionBench(report).run();
+                UserListsBench.run(report);
                 AgentsBench.run(report);
             }
             case "scale/workers" -> WorkersBench.run(report);
             case "scale/users" -> new SubscriptionBench(report).run();
+            case "scale/lists" -> UserListsBench.run(report);
             case "scale/agents" -> AgentsBench.run(report);
             default -> throw new IllegalArgumentException(name);
         }
