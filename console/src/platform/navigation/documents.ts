@@ -16,7 +16,7 @@ const GUIDES = new Map([
   ["networks", "docs/instances.md#connect-instances"],
   ["notifications", "docs/troubleshooting.md"],
   ["operations", "docs/troubleshooting.md#an-operation-has-failed"],
-  ["panels", "docs/imported-subscriptions.md"],
+  ["panels", "docs/coming-from-a-vpn-panel.md#imported-subscription-urls-and-secrets"],
   ["plans", "docs/plans.md"],
   ["routes", "docs/vpn.md#routes"],
   ["secrets", "docs/secrets.md"],
