@@ -10,7 +10,9 @@ const GROUP = KIND_NAMES.filter(
   (kind) => kind !== "users" && kind !== "trash" && (kind !== "projects" || linked === undefined),
 );
 
-/** Opens the event stream that all pages share. The trash has its own, and users are not streamed. */
+/**
+ * Opens the event stream that all pages share. The trash has its own, and users are not streamed.
+ */
 export function LiveProvider(props: { children: ReactNode; onSignedOut(): void }) {
   const { onSignedOut } = props;
   const [store] = useState(() => new LiveStore((flush) => void setTimeout(flush, 16)));

@@ -19,7 +19,10 @@ const HIDDEN = new Set(["plan", "owner", "routes", "status", "lifted"]);
 
 const hasFailed = ({ outcome }: BulkItem) => outcome !== "changed" && outcome !== "unchanged";
 
-/** Lists the users for whom a change fails. With `fallback`, the text for a change without fields, also those it changes. */
+/**
+ * Lists the users for whom a change fails. With `fallback`, the text for a change without fields,
+ * also those it changes.
+ */
 export function BulkItems({ items, fallback }: { items: BulkItem[]; fallback?: string }) {
   const zone = useTimeZone();
   const changed = fallback === undefined ? [] : items.filter((item) => item.outcome === "changed");

@@ -99,13 +99,20 @@ function Outcome({ result }: { result: BulkResult }) {
         {stateOf(result) === "Failed" ? ` ${result.operation?.result}` : ""}
         {stopped ? ` It has stopped with ${waiting.toLocaleString("en")} still to do.` : ""}
       </Notice>
-      {waiting > 0 ? <Meter share={done / (done + waiting)} label="Progress" text={text} /> : null}
+      {waiting > 0 ? (
+        <div>
+          <Meter share={done / (done + waiting)} label="Progress" text={text} />
+        </div>
+      ) : null}
       <BulkItems items={result.items} />
     </>
   );
 }
 
-/** Points to the changes that are running, or that were started in the last day and have stopped halfway. */
+/**
+ * Points to the changes that are running, or that were started in the last day and have stopped
+ * halfway.
+ */
 export function BulkNotices() {
   const now = useNow();
   const [open, setOpen] = useState<{ id: string; title: string }>();

@@ -169,6 +169,10 @@ describe("thousands of users", () => {
     await enter(`${PAGE}?q=van`);
     await page.getByLabel("Select all").click();
     await expect(page.getByText("120 users chosen")).toBeVisible();
+    const one = page.getByRole("checkbox").last();
+    await one.click();
+    await expect(page.getByText("119 users chosen")).toBeVisible();
+    await one.click();
     await page.getByRole("toolbar").getByRole("button", { name: "Disable…" }).click();
     await page.getByRole("button", { name: "Preview" }).click();
     await page.getByRole("button", { name: "Change 120 users" }).click();

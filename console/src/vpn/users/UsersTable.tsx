@@ -11,6 +11,11 @@ import { UserRow } from "./UserRow";
 import styles from "./UsersTable.module.css";
 import type { UserVerb } from "./useUserVerbs";
 
+const NOBODY: { all: boolean; ticked: ReadonlyMap<string, User> } = {
+  all: false,
+  ticked: new Map(),
+};
+
 /** The first users of a list. "Select all" takes the whole list, also those who are not shown. */
 export function UsersTable(props: {
   users: readonly User[];
@@ -28,23 +33,25 @@ export function UsersTable(props: {
 }) {
   const { users, filter, total, sort, reason } = props;
   const now = useNow();
-  const [chosen, setChosen] = useState<"all" | ReadonlyMap<string, User>>(new Map());
+  // With `all`, the ticked users are the exceptions.
+  const [{ all, ticked }, setChosen] = useState(NOBODY);
   const toggle = useCallback(
     (user: User) =>
       setChosen((before) => {
-        const next = new Map(before === "all" ? users.map((each) => [each.id, each]) : before);
-        return next.delete(user.id) ? next : next.set(user.id, user);
+        const next = new Map(before.ticked);
+        return { ...before, ticked: next.delete(user.id) ? next : next.set(user.id, user) };
       }),
-    [users],
+    [],
   );
   const shown = new Map(users.map((user) => [user.id, user]));
-  const selection: Selection =
-    chosen === "all"
-      ? { filter, count: total }
-      : {
-          users: [...chosen.values()].map((user) => shown.get(user.id) ?? user),
-          count: chosen.size,
-        };
+  const picked = [...ticked.values()].map((user) => shown.get(user.id) ?? user);
+  const except = picked.length > 0 && `number!=${picked.map((user) => user.number).join("|")}`;
+  const selection: Selection = all
+    ? {
+        filter: [filter, except].filter(Boolean).join(",") || undefined,
+        count: total - ticked.size,
+      }
+    : { users: picked, count: ticked.size };
   return (
     <>
       {selection.count > 0 ? (
@@ -52,7 +59,7 @@ export function UsersTable(props: {
           selection={selection}
           reason={reason}
           onChange={(change) => props.onChange(selection, change)}
-          onClear={() => setChosen(new Map())}
+          onClear={() => setChosen(NOBODY)}
         />
       ) : null}
       <TableFrame label="Users" footer={props.footer}>
@@ -62,8 +69,8 @@ export function UsersTable(props: {
               <input
                 type="checkbox"
                 aria-label="Select all"
-                checked={chosen === "all"}
-                onChange={() => setChosen(chosen === "all" ? new Map() : "all")}
+                checked={all && ticked.size === 0}
+                onChange={() => setChosen({ ...NOBODY, all: !all || ticked.size > 0 })}
               />
             </th>
             {COLUMNS.map((column) => {
@@ -100,7 +107,7 @@ export function UsersTable(props: {
             <UserRow
               key={user.id}
               user={user}
-              chosen={chosen === "all" || chosen.has(user.id)}
+              chosen={all !== ticked.has(user.id)}
               now={now}
               reason={reason}
               secret={props.secret}

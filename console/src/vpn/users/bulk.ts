@@ -18,7 +18,9 @@ export interface BulkChange {
   items?: number;
 }
 
-/** Returns a write to a selection. With its revision, a user is changed only as seen, and only once. */
+/**
+ * Returns a write to a selection. With its revision, a user is changed only as seen, and only once.
+ */
 export function changeOf(write: BulkRequest, selection: Selected): BulkChange {
   const selected =
     "users" in selection
@@ -38,8 +40,8 @@ export async function preview({ parts, items }: BulkChange): Promise<BulkResult>
 }
 
 /**
- * Hands a change to the master, which answers with its result or with an operation. If a part is refused or the signal
- * aborts, nothing is changed.
+ * Hands a change to the master, which answers with its result or with an operation. If a part is
+ * refused or the signal aborts, nothing is changed.
  */
 export async function start(
   { parts }: BulkChange,

@@ -9,7 +9,10 @@ const MOST_ROWS = 2000;
 const MOST_CHARS = 400_000;
 const NUMBERS_PER_FILTER = 100;
 
-/** Cuts a file between its rows into requests, each under the names of the columns. The master reads them. */
+/**
+ * Cuts a file between its rows into requests, each under the names of the columns. The master reads
+ * them.
+ */
 export function csvChange(file: string): BulkChange {
   const header = file.slice(0, rowEnd(file, 0));
   let at = header.length;
@@ -29,7 +32,10 @@ export function csvChange(file: string): BulkChange {
   return { parts, items: rows };
 }
 
-/** A row that is too long for a request has an unclosed quote, which the master reports from its beginning. */
+/**
+ * A row that is too long for a request has an unclosed quote, which the master reports from its
+ * beginning.
+ */
 function rowEnd(file: string, start: number): number {
   const limit = Math.min(file.length, start + MOST_CHARS);
   let quoted = false;

@@ -26,7 +26,10 @@ export function asFilter(text: string | null): UserFilter {
 /** The API takes 16 terms, and a state is one. */
 const MOST_WORDS = 15;
 
-/** The filter of the API for a state and a search, whose words must all occur; undefined for everybody. */
+/**
+ * The filter of the API for a state and a search, whose words must all occur; undefined for
+ * everybody.
+ */
 export function filterOf(state: UserFilter, search: string): string | undefined {
   const words = search.replaceAll("\\", " ").split(/\s+/).filter(Boolean).slice(0, MOST_WORDS);
   const terms = words.map((word) => `any~${word.replace(/^=+/, "").replaceAll(",", "\\,")}`);

@@ -22,7 +22,9 @@ function useRefresh(): void {
   }, [queries, opened, written]);
 }
 
-/** The first users that the master selects and sorts, and how many the search finds in each state. */
+/**
+ * The first users that the master selects and sorts, and how many the search finds in each state.
+ */
 export function useUsers(
   state: UserFilter,
   search: string,
