@@ -8,6 +8,9 @@ import java.text.Normalizer;
  */
 public final class DisplayNames {
 
+    /** What a list of names has in the place of a deleted resource. */
+    public static final String DELETED = "(deleted)";
+
     /** The maximum length of a name, in code points. */
     public static final int MAX_LENGTH = 128;
 

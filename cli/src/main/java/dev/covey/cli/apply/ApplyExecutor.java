@@ -13,13 +13,18 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Sends the requests of planned changes. */
+/**
+ * Sends the requests of planned changes.
+ *
+ * @param changesPlans whether this run updates a plan, so that its users' revisions are not those that were seen
+ */
 record ApplyExecutor(
         ClusterInventory inventory,
         ApiClient client,
         OutputPrinter output,
         ApplyWaiter waiter,
-        Supplier<Optional<Api.ApplyFirewallRequest.Ssh>> sshLogin) {
+        Supplier<Optional<Api.ApplyFirewallRequest.Ssh>> sshLogin,
+        boolean changesPlans) {
 
     private static final int ACCEPTED = 202;
     private static final String PULL = "pull";
@@ -153,7 +158,7 @@ record ApplyExecutor(
         }
         String path = inventory.path(kind, view);
         ObjectNode body = kind.isElastic() && kind != DeclaredKind.JOB ? WorkloadRollouts.rolling(view, patch) : patch;
-        return inventory.schema(kind).isConditional()
+        return inventory.schema(kind).isConditional() && !(changesPlans && kind == DeclaredKind.USER)
                 ? client.patch(path, body, revision(kind, view))
                 : client.patch(path, body);
     }

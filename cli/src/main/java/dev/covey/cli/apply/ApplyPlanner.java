@@ -93,7 +93,7 @@ final class ApplyPlanner {
         Map<String, Api.BulkResult.Item> results;
         try {
             results = new UserBatch(
-                            inventory.client(), changes.stream().filter(wanted).toList())
+                            inventory.client(), changes.stream().filter(wanted).toList(), true)
                     .send(true);
         } catch (CliException e) {
             if (e.exit() == ExitCode.FORBIDDEN) {

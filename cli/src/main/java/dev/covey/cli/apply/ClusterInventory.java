@@ -218,7 +218,9 @@ final class ClusterInventory {
             return value;
         }
         String text = DisplayNames.normalized(value.asString());
+        // The id of a deleted route would mean nothing to another cluster.
+        boolean isRouteId = field.equals(Api.User.ROUTES) && text.matches("[0-9a-f]{8}(-[0-9a-f]{4}){4}[0-9a-f]{8}");
         return JsonNodeFactory.instance.stringNode(
-                listing(target.get()).namesById().getOrDefault(text, text));
+                listing(target.get()).namesById().getOrDefault(text, isRouteId ? DisplayNames.DELETED : text));
     }
 }

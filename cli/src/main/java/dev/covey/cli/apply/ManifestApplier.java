@@ -129,6 +129,10 @@ public final class ManifestApplier {
         var waiter = new ApplyWaiter(inventory.client(), line -> output.note(external.redacted(line)), clock, timeout);
         var workloads = new WorkloadRollouts(inventory, waiter, ApplyReport.count(changes, "delete") > 0);
         List<ApplyExecutor.Outcome> done = new ArrayList<>();
+        // A plan's users follow it, so this run itself changes their revisions.
+        boolean changesPlans = changes.stream()
+                .anyMatch(change ->
+                        change.kind().word().equals("plan") && change.action() instanceof PlannedChange.Update);
         try {
             boolean batchesUsers = UserBatch.suits(
                     changes.stream().filter(PlannedChange::writes).map(PlannedChange::kind));
@@ -141,13 +145,13 @@ public final class ManifestApplier {
                     workloads.verify();
                 }
                 if (batchesUsers && planned.kind() == DeclaredKind.USER) {
-                    executeUsers(done);
+                    executeUsers(done, changesPlans);
                     continue;
                 }
                 ApiClient client = planned.destroys().isEmpty() ? asking : confirmed;
                 done.add(execute(
                         afterWorkloads ? planned : afterPulls(planned, done),
-                        new ApplyExecutor(inventory, client, output, waiter, sshLogin)));
+                        new ApplyExecutor(inventory, client, output, waiter, sshLogin, changesPlans)));
                 if (wait && !afterWorkloads) {
                     workloads.add(done.getLast());
                 }
@@ -166,14 +170,14 @@ public final class ManifestApplier {
     }
 
     /** Makes the next changes, which are to users. If one is refused, the others of its batch are still made. */
-    private void executeUsers(List<ApplyExecutor.Outcome> done) {
+    private void executeUsers(List<ApplyExecutor.Outcome> done, boolean changesPlans) {
         boolean deletes = changes.get(done.size()).action() instanceof PlannedChange.Delete;
         List<PlannedChange> batch = changes.subList(done.size(), changes.size()).stream()
                 .takeWhile(change -> change.kind() == DeclaredKind.USER
                         && change.action() instanceof PlannedChange.Delete == deletes)
                 .limit(USERS_AT_ONCE)
                 .toList();
-        Map<String, Api.BulkResult.Item> results = new UserBatch(inventory.client(), batch).send(false);
+        Map<String, Api.BulkResult.Item> results = new UserBatch(inventory.client(), batch, !changesPlans).send(false);
         List<CliException> refusals = new ArrayList<>();
         List<String> lines = new ArrayList<>();
         for (PlannedChange change : batch) {

@@ -1,6 +1,7 @@
 package dev.covey.cli.apply;
 
 import dev.covey.cli.api.Api;
+import dev.covey.model.DisplayNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -114,7 +115,7 @@ final class ReferenceCheck {
                 .forEachEntry((field, value) -> FieldRules.target(field)
                         .filter(_ -> !(inCloud && FieldRules.isOfCloud(field)))
                         .ifPresent(kind -> names(inventory.named(field, value))
-                                .filter(name -> !isPulled(manifest, field, name))
+                                .filter(name -> !isPulled(manifest, field, name) && !name.equals(DisplayNames.DELETED))
                                 .forEach(name -> found.add(new NamedReference(field, kind, name)))));
         return found;
     }

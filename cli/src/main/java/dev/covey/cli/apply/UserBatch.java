@@ -15,8 +15,12 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Tries or makes the changes to many users in bulk requests, where one request each would take minutes. */
-record UserBatch(ApiClient client, List<PlannedChange> changes) {
+/**
+ * Tries or makes the changes to many users in bulk requests, where one request each would take minutes.
+ *
+ * @param conditional whether an update is refused if its user has been written since the comparison
+ */
+record UserBatch(ApiClient client, List<PlannedChange> changes, boolean conditional) {
 
     /** Fewer changes are made one by one, so that the first refusal stops the others. */
     private static final int MIN_CHANGES = 100;
@@ -35,7 +39,7 @@ record UserBatch(ApiClient client, List<PlannedChange> changes) {
                     .toList();
             String path = DeclaredKind.USER.path() + ":bulk" + (dryRun ? ApplyPlanner.DRY_RUN : "");
             List<Api.BulkResult.Item> answers = BulkItems.sendAll(
-                    some.stream().map(UserBatch::item).toList(),
+                    some.stream().map(this::item).toList(),
                     items -> Api.BulkResult.of(
                             client.post(path, new Api.BulkRequest().action(verb).items(items))));
             IntStream.range(0, some.size()).forEach(i -> results.put(some.get(i).name(), answers.get(i)));
@@ -43,15 +47,16 @@ record UserBatch(ApiClient client, List<PlannedChange> changes) {
         return results;
     }
 
-    private static Api.BulkRequest.Item item(PlannedChange change) {
+    private Api.BulkRequest.Item item(PlannedChange change) {
         var item = new Api.BulkRequest.Item().name(change.name());
         switch (change.action()) {
             case PlannedChange.Create create -> item.editBody().setAll(create.values());
-            case PlannedChange.Update(JsonNode view, ObjectNode patch) ->
-                item.name(Api.Resource.of(view).id())
-                        .revision(Api.Resource.of(view).revision())
-                        .editBody()
-                        .setAll(patch);
+            case PlannedChange.Update(JsonNode view, ObjectNode patch) -> {
+                item.name(Api.Resource.of(view).id()).editBody().setAll(patch);
+                if (conditional) {
+                    item.revision(Api.Resource.of(view).revision());
+                }
+            }
             case PlannedChange.Delete(JsonNode view) ->
                 item.name(Api.Resource.of(view).id());
             default -> throw new IllegalArgumentException(change.title());

@@ -83,6 +83,7 @@ final class TestSelectionTest {
                 .filteredOn(test -> test.startsWith("dev.covey.master."))
                 .containsExactlyInAnyOrder(
                         "dev.covey.master.wiring.ApplyCommandTest",
+                        "dev.covey.master.wiring.ApplyManyTest",
                         "dev.covey.master.wiring.BrandingCommandTest",
                         "dev.covey.master.wiring.ClaimPairsTest",
                         "dev.covey.master.wiring.ClaimsTest",

@@ -42,8 +42,10 @@ final class ApplyManyTest {
         try (var first = new ApplyCommandTest.LocalCluster(directory.resolve("a"));
                 var second = new ApplyCommandTest.LocalCluster(directory.resolve("b"))) {
             apply(first, """
-                    - {kind: plan, name: month, dataLimitBytes: 50GB, durationSeconds: 86400, deviceLimit: 2, reset: monthly}
-                    - {kind: user, name: vip, plan: month, dataLimitBytes: 0, expiresAt: null, deviceLimit: 0, reset: never}
+                    - {kind: plan, name: month, dataLimitBytes: 50GB, durationSeconds: 86400,
+                       deviceLimit: 2, reset: monthly}
+                    - {kind: user, name: vip, plan: month, dataLimitBytes: 0, expiresAt: null,
+                       deviceLimit: 0, reset: never}
                     """ + users(1100, "plan: month")).succeeded();
             String export = first.covey("export", "plan", "user").out();
             long before = second.fixture.store.view().revision();
@@ -57,6 +59,28 @@ final class ApplyManyTest {
             assertThat(apply(second, export).succeeded()).contains("1102 unchanged");
             assertThat(apply(second, users(150, "note: paid"), "--prune").succeeded())
                     .contains("150 updated, 951 deleted");
+        }
+    }
+
+    @Test
+    void anExportOutlivesADeletedRouteAndGivesNoOtherInItsPlace() throws IOException {
+        try (var first = new ApplyCommandTest.LocalCluster(directory.resolve("a"));
+                var second = new ApplyCommandTest.LocalCluster(directory.resolve("b"))) {
+            apply(first, "- {kind: route, name: solo}\n" + users(1, "routes: [solo]"))
+                    .succeeded();
+            first.covey("route", "delete", "solo", "--yes").succeeded();
+            String export = first.covey("export", "user").out();
+            Path csv = Files.writeString(
+                    directory.resolve("users.csv"),
+                    first.covey("user", "export-csv").out().replace("u0", "u1"));
+
+            apply(second, export).succeeded();
+            second.covey("user", "import-csv", csv.toString()).succeeded();
+
+            assertThat(second.get("users").findValues("routeNames"))
+                    .hasSize(2)
+                    .allSatisfy(names -> assertThat(names).hasToString("[\"(deleted)\"]"));
+            assertThat(apply(first, export).succeeded()).contains("1 unchanged");
         }
     }
 

@@ -2,6 +2,7 @@ package dev.covey.master.platform.kinds;
 
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.RequestBinder;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.Kind;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -28,6 +29,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param <V> the record of settings
  */
 public final class SettingsPatcher<V extends Record> {
+    private static final String NO_RESOURCE = "00000000-0000-0000-0000-000000000000";
+
     private final Class<V> record;
     private final List<SettingField> fields;
     private final Map<String, BiFunction<ObjectNode, Resources, Object>> computed = new HashMap<>();
@@ -132,18 +135,25 @@ public final class SettingsPatcher<V extends Record> {
     }
 
     /**
-     * Replaces a name, or each of a list, by its id. The list may still hold ids of deleted resources. They are dropped
-     * unless nothing else is left, because an empty list may mean all.
+     * Replaces a name, or each of a list, by its id. The list may still hold deleted resources, by id or as exported.
+     * They are dropped unless nothing else is left, because an empty list may mean all.
      */
     private static JsonNode resolve(Kind kind, JsonNode names, JsonNode stored, Resources resources) {
         Type<?, ?> type = kind.type();
         ArrayNode ids = Json.object().arrayNode();
+        Predicate<String> deleted = name -> (names.isArray()
+                        && name.equals(DisplayNames.DELETED)
+                        && resources.named(type, name).isEmpty())
+                || (values(stored).anyMatch(name::equals)
+                        && resources.get(type, name).isEmpty());
         values(names)
-                .filter(name -> values(stored).noneMatch(name::equals)
-                        || resources.get(type, name).isPresent())
+                .filter(deleted.negate())
                 .map(name -> resources.find(type, name).id())
                 .distinct()
                 .forEach(ids::add);
+        if (ids.isEmpty() && values(names).anyMatch(DisplayNames.DELETED::equals)) {
+            return ids.add(NO_RESOURCE);
+        }
         return ids.isEmpty() ? names : names.isArray() ? ids : ids.path(0);
     }
 

@@ -66,11 +66,11 @@ record SettingsTable(List<SettingField> settings, List<String> keptIfEmpty, List
     private String cell(JsonNode view, String column, Resources resources) {
         JsonNode value = view.at("/" + column.replace('.', '/'));
         if (!value.isContainer()) {
-            return nameOf(column, value.asString(""), resources);
+            return nameOf(column, value.asString(""), false, resources);
         }
         List<String> items = value.isArray()
                 ? value.valueStream()
-                        .map(item -> nameOf(column, item.asString(), resources))
+                        .map(item -> nameOf(column, item.asString(), true, resources))
                         .toList()
                 : value.propertyStream()
                         .map(label -> label.getKey() + "=" + label.getValue().asString())
@@ -78,10 +78,11 @@ record SettingsTable(List<SettingField> settings, List<String> keptIfEmpty, List
         return items.isEmpty() ? "" : CsvText.write(Stream.of(items)).strip();
     }
 
-    private String nameOf(String column, String value, Resources resources) {
+    private String nameOf(String column, String value, boolean listed, Resources resources) {
         return field(column)
                 .flatMap(field -> field.target().stream())
                 .map(kind -> resources.nameOf(kind.type(), value))
+                .map(name -> name.isEmpty() && listed ? DisplayNames.DELETED : name)
                 .filter(name -> !name.isEmpty())
                 .findFirst()
                 .orElse(value);

@@ -8,6 +8,7 @@ import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
 import dev.covey.master.vpn.inbounds.VpnDeletionPlanner;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.FlattenedFields;
 import dev.covey.model.Key;
 import dev.covey.model.KindDescription.Column;
@@ -82,7 +83,7 @@ public final class RouteKind {
     public static List<String> names(List<String> ids, ViewContext context) {
         return ids.stream()
                 .map(route -> context.name(VpnKinds.ROUTE, route))
-                .map(name -> name.isEmpty() ? "(deleted)" : name)
+                .map(name -> name.isEmpty() ? DisplayNames.DELETED : name)
                 .toList();
     }
 
