@@ -8,6 +8,7 @@ import dev.covey.cli.output.PlanEntry;
 import dev.covey.model.Kind;
 import dev.covey.model.PluralForms;
 import dev.covey.model.json.Json;
+import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -72,8 +73,9 @@ public record BulkSender(GlobalOptions options, Kind kind, List<String> query) {
         }
     }
 
-    private Api.BulkResult follow(String id) {
-        InstantSource clock = InstantSource.system();
+    /** Waits for an operation to succeed, and returns what it has changed and refused. */
+    public Api.BulkResult follow(String id) {
+        InstantSource clock = Clock.system();
         AtomicReference<Instant> reportAt =
                 new AtomicReference<>(clock.instant().plus(REPORT_INTERVAL));
         options.output()

@@ -2,6 +2,7 @@ package dev.covey.cli.command.cluster;
 
 import dev.covey.cli.api.Api;
 import dev.covey.cli.command.ApiRequests;
+import dev.covey.cli.command.BulkSender;
 import dev.covey.cli.command.ConfirmOption;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.OperationFollower;
@@ -10,7 +11,9 @@ import dev.covey.cli.output.ResourceColumns;
 import dev.covey.cli.output.TableRow;
 import dev.covey.cli.output.TextTable;
 import dev.covey.model.KindDescription.Column;
+import dev.covey.model.cluster.OperationSpec;
 import dev.covey.model.json.Json;
+import dev.covey.model.vpn.VpnKinds;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -141,6 +144,11 @@ public final class OperationCommands {
             login.addTo(Api.ConnectNodeRequest.Server.of(body.server()), host);
         }
         var started = confirm.client(options).post(ApiRequests.of(ALL, id) + ":retry", body);
+        if (follow.waitOptions.wait && Api.Operation.of(started).type().equals(OperationSpec.BULK_CHANGE)) {
+            var sender = new BulkSender(options, VpnKinds.USER, List.of());
+            sender.report(sender.follow(Api.Operation.of(started).id()), "");
+            return;
+        }
         follow.await(options, started, clock);
     }
 

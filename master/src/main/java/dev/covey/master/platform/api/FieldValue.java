@@ -25,8 +25,8 @@ record FieldValue(@Nullable BigDecimal number, Object shown) implements Comparab
     static FieldValue of(Object value) {
         return switch (value) {
             case String text -> new FieldValue(date(text), text);
-            case Long whole -> new FieldValue(BigDecimal.valueOf(whole), whole);
-            case Integer whole -> new FieldValue(BigDecimal.valueOf(whole), whole);
+            case Long integer -> new FieldValue(BigDecimal.valueOf(integer), integer);
+            case Integer integer -> new FieldValue(BigDecimal.valueOf(integer), integer);
             case Instant at -> new FieldValue(seconds(at), at);
             case Boolean flag -> new FieldValue(null, flag);
             case Enum<?> constant -> CONSTANTS.computeIfAbsent(constant, FieldValue::ofJson);

@@ -82,7 +82,7 @@ public final class ListFilter implements Predicate<Record> {
                 operator,
                 operator.equals("~") ? value.toLowerCase(Locale.ROOT) : value,
                 number,
-                fields.getFirst().isWholeNumber() ? Set.copyOf(List.of(value.split("\\|", -1))) : Set.of(value));
+                fields.getFirst().isInteger() ? Set.copyOf(List.of(value.split("\\|", -1))) : Set.of(value));
         if (term.comparesExactly()) {
             term.fields().getFirst().checkValue(value);
         }

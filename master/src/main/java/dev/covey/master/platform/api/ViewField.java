@@ -133,7 +133,7 @@ final class ViewField {
         }
     }
 
-    boolean isWholeNumber() {
+    boolean isInteger() {
         return List.<Type>of(int.class, long.class, Integer.class, Long.class).contains(itemType(last));
     }
 

@@ -138,7 +138,7 @@ final class BulkHandler {
                             .formatted(kind.isNumerous() ? ", or add background=true" : ""));
         }
         if (background && !call.isDryRun() && (request.isPart() || items.size() > CommandBatch.SIZE)) {
-            return ApiResponse.json(202, enqueue(call, action, request, items));
+            return ApiResponse.json(202, enqueue(call, action, request, queued(action, items, context)));
         }
         kind.prepare(action.verb(), call);
         int tried = background && request.filter().isPresent() ? Math.min(items.size(), MAX_PREVIEWED) : items.size();
@@ -191,6 +191,25 @@ final class BulkHandler {
                 ? view.get(Key.nameRow(kind, position)).map(row -> new String(row.value(), StandardCharsets.UTF_8))
                 : Optional.of(position);
         return id.flatMap(known -> view.get(new Key(kind, known).specRow()));
+    }
+
+    /**
+     * An action such as 'extend' cannot be repeated for those whom it has missed, so its revisions are checked only
+     * now. It then reaches a resource even if that is written while it waits, as when a user's plan changes.
+     */
+    private static List<BulkRequest.Item> queued(
+            BulkAction<?, ?> action, List<BulkRequest.Item> items, CommandContext context) {
+        if (List.of(KindWrite.UPDATE, KindWrite.DELETE).contains(action.verb())) {
+            return items;
+        }
+        StoreView view = context.resources().view();
+        return items.stream()
+                .map(item -> specRow(view, action.kind().kind(), item.name())
+                                .map(StoreRow::modRevision)
+                                .equals(item.revision())
+                        ? new BulkRequest.Item(item.name(), Optional.empty(), item.body())
+                        : item)
+                .toList();
     }
 
     /** Stores the items under ids that a repeated request has too, so that it finds the same operation. */

@@ -27,8 +27,8 @@ record BulkQueue(StoreSealer seals) {
 
     static final String PREFIX = "bulk/";
 
-    private static final String ITEMS = PREFIX + "items/";
-    private static final String REFUSALS = PREFIX + "refusals/";
+    static final String ITEMS = PREFIX + "items/";
+    static final String REFUSALS = PREFIX + "refusals/";
     private static final int MAX_BATCH_BYTES = 256 * 1024;
     private static final int MAX_LISTED_FOR_CODE = 1000;
 
@@ -48,11 +48,6 @@ record BulkQueue(StoreSealer seals) {
     private record RefusedItems(List<RefusedItem> items) {}
 
     private record RefusedItem(String name, String code, String detail) {}
-
-    /** Returns the prefixes of an operation's rows, other than its progress. */
-    static List<String> prefixes(String operation) {
-        return List.of(ITEMS + operation + "/", REFUSALS + operation + "/");
-    }
 
     /** Cuts items into batches, and groups those so that each group fits into a transaction. */
     static List<List<Batch>> groups(List<BulkRequest.Item> items, Optional<ObjectNode> body) {

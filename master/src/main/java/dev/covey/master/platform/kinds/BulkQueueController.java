@@ -57,8 +57,8 @@ public final class BulkQueueController implements Controller {
         }
         TransactionBuilder builder = context.newTransaction();
         Stream.concat(
-                        BulkQueue.prefixes(operation).stream()
-                                .flatMap(prefix -> context.view().list(prefix).stream())
+                        Stream.of(BulkQueue.ITEMS, BulkQueue.REFUSALS)
+                                .flatMap(prefix -> context.view().list(prefix + operation + "/").stream())
                                 .map(StoreRow::key),
                         Stream.of(progress))
                 .limit(MAX_AT_ONCE)

@@ -48,7 +48,7 @@ final class RolesTest {
             "viewer",
             "",
             "support",
-            ".* ~/users.*|POST ~/trash/x:restore",
+            ".* ~/users.*|POST ~/trash/x:restore|POST ~/operations(/x:cancel|/x:retry|:bulk)",
             "operator",
             String.join(
                     "|",
@@ -58,7 +58,7 @@ final class RolesTest {
                     ".* /v1/clusters(/x/x(:rollback|:run|/domains.*)?)?",
                     ".* ~/backup-repositories/x(:verify|/backups.*)",
                     "GET ~/clouds/x/inventory",
-                    "POST ~/operations(/x:cancel|:bulk)"));
+                    "POST ~/operations(/x:cancel|/x:retry|:bulk)"));
 
     private final ApiFixture fixture = new ApiFixture();
     private final TestApiClient nobody = fixture.start();

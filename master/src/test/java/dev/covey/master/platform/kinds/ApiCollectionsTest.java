@@ -57,6 +57,7 @@ final class ApiCollectionsTest {
             Map.entry(SELF + "/subscription-addresses", "A report on the users."),
             Map.entry(SELF + "/firewall/macros", "Built in."),
             Map.entry(SELF + "/nodes/{node}/connections", "The answer to one question, with its gaps."),
+            Map.entry(SELF + "/operations/{operation}/results", "A report on a bulk change."),
             Map.entry(SELF + "/config-files", "One tree, which is written and versioned as a unit."),
             Map.entry(SELF + "/config-files/history", "A log of that tree."),
             Map.entry(SELF + "/config-rules", "Stored as one row of that tree."));

@@ -130,6 +130,7 @@ final class BulkOperationTest {
         assertThat(results(id).at("/operation/state").asString()).isEqualTo("Cancelled");
         assertThat(results(id).path("waiting").asInt()).isEqualTo(150);
         assertThat(count("dataLimitBytes=15")).isEqualTo(200);
+        root.patch(USERS + "/u300", json("{'note':'written while the change waits'}"));
 
         root.post(SELF + "/operations/" + id + ":retry", "{}");
         run(_ -> {});
@@ -190,8 +191,8 @@ final class BulkOperationTest {
                 .isEqualTo("ended");
         assertThat(count("name~u")).isZero();
 
-        String whole = start(root, part.formatted(csv(0, 3), "'more':true"));
-        start(root, part.formatted(csv(3, 5), "'operation':'" + whole + "'"));
+        String complete = start(root, part.formatted(csv(0, 3), "'more':true"));
+        start(root, part.formatted(csv(3, 5), "'operation':'" + complete + "'"));
         run(_ -> {});
 
         assertThat(count("name~u")).isEqualTo(5);

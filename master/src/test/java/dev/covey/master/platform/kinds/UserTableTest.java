@@ -81,9 +81,11 @@ final class UserTableTest {
     void whatWasLiftedFromAPlanStaysLiftedAfterAnExportAndAnImport() {
         root.post(SELF + "/routes", Json.text(Map.of("name", "eu")));
         root.post(SELF + "/plans", """
-            {"name":"month","dataLimitBytes":50,"durationSeconds":86400,"deviceLimit":2,"reset":"monthly","routes":["eu"]}""");
+            {"name":"month","dataLimitBytes":50,"durationSeconds":86400,"deviceLimit":2,
+             "reset":"monthly","routes":["eu"]}""");
         root.post(USERS, """
-            {"name":"vip","plan":"month","dataLimitBytes":0,"expiresAt":null,"deviceLimit":0,"reset":"never","routes":[]}""");
+            {"name":"vip","plan":"month","dataLimitBytes":0,"expiresAt":null,
+             "deviceLimit":0,"reset":"never","routes":[]}""");
         String file = export();
         assertThat(load(file, "").path("unchanged").asInt()).isEqualTo(1);
         toAll("delete", Map.of(), "");
