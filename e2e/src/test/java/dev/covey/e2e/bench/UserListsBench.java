@@ -75,7 +75,16 @@ final class UserListsBench {
         command("apply/same", "'user-1' unchanged", "apply", "-f", yaml.toString());
         Path one = Files.writeString(directory.resolve("one.yaml"), "{kind: user, name: user-1, note: paid}");
         command("apply/one", "'user-1' updated", "apply", "-f", one.toString());
-        command("extend-all", changed(users), "user", "extend", "--all", "--by", "1d", "--yes", "-o", "json");
+        command(
+                "extend-all",
+                changed(users),
+                "user",
+                "extend",
+                "--filter=name~user-",
+                "--by=1d",
+                "--yes",
+                "-o",
+                "json");
         console();
     }
 
