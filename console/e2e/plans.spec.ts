@@ -49,6 +49,6 @@ test("a reseller sells a plan within a quota, and sees nothing else", async ({ p
   await expect(page.getByRole("heading", { name: "fern" })).toBeVisible();
   await page.goBack();
   await sell("gus");
-  await expect(dialogOf(page)).toContainText("only 40.0 GB left");
+  await expect(dialogOf(page)).toContainText("only 40 GB left");
   expect(refused).toEqual([]);
 });

@@ -99,15 +99,27 @@ function scaled(factor: number): Numeric {
 /** Formats bytes without rounding, so that the text parses to the same number. */
 function exactBytes(count: number): string {
   const short = bytes(count);
-  return parseBytes(short) === count ? short : `${count / 1e6} MB`;
+  return parseBytes(short) === count ? short : `${count} B`;
 }
 
-const SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400 };
+const SECONDS: Readonly<Record<string, number>> = {
+  us: 1e-6,
+  ms: 1e-3,
+  s: 1,
+  m: 60,
+  h: 3600,
+  d: 86_400,
+};
+const SPAN_PART = /(\d{1,9}(?:\.\d{1,9})?)\s?(us|ms|s|m|h|d)\s?/g;
 
-/** Parses a duration into seconds: "10m" → 600. */
-function parseSpan(text: string): number {
-  const [, count, unit = ""] = /^(\d{1,6})([smhd])$/.exec(text) ?? [];
-  return Number(count) * (SECONDS[unit] ?? 1);
+/** Parses a duration into whole seconds, as the command line does: "1m30s" is 90. */
+export function parseSpan(text: string): number | undefined {
+  const seconds = [...text.matchAll(SPAN_PART)].reduce(
+    (sum, [, count, unit = ""]) => sum + Number(count) * (SECONDS[unit] ?? 0),
+    0,
+  );
+  const valid = text === "0" || (text !== "" && text.replaceAll(SPAN_PART, "") === "");
+  return valid && Number.isInteger(seconds) ? seconds : undefined;
 }
 
 export const DAY_SECONDS = 86_400;
@@ -128,7 +140,7 @@ export const SPAN = zeroAsEmpty(
   numeric(parseSpan, duration, { error: "A time such as 10m or 2h, or nothing." }),
 );
 /** Memory and disks, in powers of two. */
-export const SIZE = numeric(parseSize, binary, { error: SIZE_ERROR });
+export const SIZE = numeric((text) => parseSize(text) || undefined, binary, { error: SIZE_ERROR });
 export const DATA_LIMIT = zeroAsEmpty(
   numeric(parseBytes, exactBytes, {
     error: "An amount like 50 GB or 1.5 TB, or empty for no limit.",

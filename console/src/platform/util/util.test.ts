@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { binary, bytes, parseBytes, parseSize, percent, rate } from "./bytes";
+import { binary, bytes, percent, rate } from "./bytes";
 import { duration, fromDateField, relative, span, toDateField } from "./time";
 import { coefficient, plural, sentence } from "./words";
 
@@ -23,19 +23,8 @@ describe("amounts", () => {
     expect(percent(1.7)).toBe("100 %");
   });
 
-  it("are not guessed", () => {
-    expect(["1,000 GB", "12,500"].map(parseBytes)).toEqual([undefined, undefined]);
-    expect(["512", "512M", "0,125 GiB"].map(parseSize)).toEqual([undefined, 2 ** 29, 2 ** 27]);
+  it("does not guess a date", () => {
     expect(fromDateField("2031-04-31")).toBeUndefined();
-  });
-
-  it("are parsed from human-readable text", () => {
-    expect(["50", "50 GB", "1.5TB", "1,5 tb", "200MB"].map(parseBytes)).toEqual([
-      50e9, 50e9, 1.5e12, 1.5e12, 200e6,
-    ]);
-    expect(["", "many", "-1", "1e3", "5 PB", "99999999 TB"].map(parseBytes)).toEqual(
-      Array.from({ length: 6 }, () => undefined),
-    );
   });
 });
 

@@ -5,6 +5,9 @@ import { warn } from "~/platform/ui/toasts";
 import { saveFile } from "~/platform/util/saveFile";
 import type { BulkChange, BulkRequest, Selected } from "./bulk";
 
+/** The line with the column of names, which may be below a title. */
+const HEADER = /^(.*[,;\t])?[ "\u00a0]*name[ "\u00a0]*([,;\t]|$)/im;
+const MOST_TITLE_CHARS = 4096;
 const MOST_ROWS = 2000;
 const MOST_CHARS = 400_000;
 const NUMBERS_PER_FILTER = 100;
@@ -14,7 +17,10 @@ const NUMBERS_PER_FILTER = 100;
  * them.
  */
 export function csvChange(file: string): BulkChange {
-  const header = file.slice(0, rowEnd(file, 0));
+  const header = file.slice(
+    0,
+    rowEnd(file, HEADER.exec(file.slice(0, MOST_TITLE_CHARS))?.index ?? 0),
+  );
   let at = header.length;
   let rows = 0;
   const next = (): BulkRequest => {

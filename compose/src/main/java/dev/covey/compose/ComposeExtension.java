@@ -1,6 +1,9 @@
 package dev.covey.compose;
 
 import dev.covey.model.json.Json;
+import dev.covey.model.units.ByteSizes;
+import dev.covey.model.units.DurationText;
+import dev.covey.model.units.NumberText;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -20,15 +23,21 @@ record ComposeExtension(ComposeProject project) {
         ObjectNode fields = Json.object();
         mapping.entries().forEach((name, value) -> {
             if (!List.of(except).contains(name)) {
-                fields.set(name, name.matches("bytes|.+Bytes") && value.isSet() ? size(value) : json(value));
+                fields.set(
+                        name,
+                        hasUnit(name, value)
+                                ? JsonNodeFactory.instance.numberNode(
+                                        value.number(() -> NumberText.field(name, value.text())))
+                                : json(value));
             }
         });
         return fields;
     }
 
-    /** As in a manifest, 1GB is a power of 1000, and 1GiB one of 1024. */
-    private static JsonNode size(ComposeValue value) {
-        return JsonNodeFactory.instance.numberNode(value.bytes(value.text().contains("i") ? 1024 : 1000));
+    /** Sizes and durations are written as in a manifest. */
+    private static boolean hasUnit(String name, ComposeValue value) {
+        return value.content() instanceof ComposeValue.Text(String text)
+                && (ByteSizes.isField(name) || DurationText.unitOf(name, text).isPresent());
     }
 
     private JsonNode json(ComposeValue value) {

@@ -2,16 +2,17 @@ package dev.covey.compose;
 
 import dev.covey.model.ProblemException;
 import dev.covey.model.ShellWords;
+import dev.covey.model.units.ByteSizes;
+import dev.covey.model.units.DurationText;
+import dev.covey.model.units.UnreadableValueException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,10 +25,6 @@ import java.util.stream.Stream;
  * @param merge what it does to the same key of an earlier file
  */
 record ComposeValue(String key, String place, FileScope scope, ValueContent content, MergeTag merge) {
-
-    private static final Pattern TIME = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,9})?)(us|ms|s|m|h)");
-    private static final Map<String, Double> SECONDS = Map.of("us", 1e-6, "ms", 1e-3, "s", 1.0, "m", 60.0, "h", 3600.0);
-    private static final Pattern SIZE = Pattern.compile("([0-9]{1,15}(?:\\.[0-9]{1,9})?) ?([kmgt]?)i?b?");
 
     /** The directory that relative paths start from, the variables, and where mistakes go. */
     record FileScope(Path directory, ComposeVariables variables, ComposeFindings findings) {}
@@ -138,27 +135,24 @@ record ComposeValue(String key, String place, FileScope scope, ValueContent cont
         return words.orElse(List.of());
     }
 
-    /** Returns a duration such as 1m30s, rounded up to seconds. */
+    /** Returns a duration such as 1m30s in seconds, rounded up. */
     long seconds() {
-        require(TIME.matcher(text()).replaceAll("").matches("0?"), "must be a duration such as 1m30s.");
-        return (long) Math.ceil(TIME.matcher(text())
-                .results()
-                .mapToDouble(part -> Double.parseDouble(part.group(1)) * SECONDS.getOrDefault(part.group(2), 0.0))
-                .sum());
+        return number(() -> DurationText.parse(text()).plusNanos(999_999_999).toSeconds());
+    }
+
+    /** Returns what a parser makes of this value, or reports why it fails and returns 0. */
+    long number(LongSupplier parser) {
+        try {
+            return parser.getAsLong();
+        } catch (UnreadableValueException e) {
+            require(false, e.reason());
+            return 0;
+        }
     }
 
     /** Returns a size such as 512m in bytes. The units are powers of 1024. */
     long bytes() {
-        return bytes(1024);
-    }
-
-    /** Returns a size in bytes whose units are powers of a number. */
-    long bytes(int step) {
-        Matcher size = SIZE.matcher(text().toLowerCase(Locale.ROOT));
-        require(size.matches(), "must be a size such as 512m.");
-        return size.matches()
-                ? (long) (Double.parseDouble(size.group(1)) * Math.pow(step, " kmgt".indexOf(size.group(2))))
-                : 0;
+        return number(() -> ByteSizes.parse(text(), ByteSizes.Measure.FOREIGN));
     }
 
     /** Returns a number such as 0.5 in thousandths. */

@@ -6,32 +6,17 @@ import dev.covey.compose.ComposeValue.FileScope;
 import dev.covey.compose.ComposeValue.Items;
 import dev.covey.compose.ComposeValue.MergeTag;
 import dev.covey.compose.ComposeValue.Text;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
-import org.snakeyaml.engine.v2.common.Anchor;
-import org.snakeyaml.engine.v2.events.AliasEvent;
-import org.snakeyaml.engine.v2.events.CollectionEndEvent;
-import org.snakeyaml.engine.v2.events.CollectionStartEvent;
-import org.snakeyaml.engine.v2.events.Event;
-import org.snakeyaml.engine.v2.exceptions.Mark;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
-import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** Parses the YAML of one project. It builds no objects from tags, and bounds size, depth and aliases. Used once. */
 final class ComposeYaml {
@@ -42,7 +27,6 @@ final class ComposeYaml {
             Pattern.compile("^services\\.[^.]+\\.(command|entrypoint|healthcheck\\.test)");
     private static final Pattern SECRET_VARIABLE = Pattern.compile("(?i)\\$\\{?\\w{0,99}(PASS|SECRET|TOKEN|KEY)");
     private static final int MAX_DEPTH = 16;
-    private static final int MAX_ALIASES = 1000;
 
     /** These bound what aliases, variables and includes can expand a project to. */
     private static final int MAX_VALUES = 100_000;
@@ -59,26 +43,13 @@ final class ComposeYaml {
      * @throws ComposeException if it is not YAML
      */
     List<ComposeValue> parse(String file, String text, FileScope scope) {
-        LoadSettings settings = LoadSettings.builder()
-                .setSchema(new CoreSchema())
-                .setCodePointLimit(MAX_BYTES)
-                .setMaxAliasesForCollections(MAX_ALIASES)
-                .build();
-        try {
-            checkDepth(file, new Parse(settings).parseString(text));
-            List<ComposeValue> documents = new ArrayList<>();
-            for (Node root : new Compose(settings).composeAllFromString(text)) {
-                var empty = new ComposeValue("", place(file, root.getStartMark()), scope, new Absent(), MergeTag.NONE);
-                documents.add(read(file, root, empty, 0));
-            }
-            return documents;
-        } catch (MarkedYamlEngineException e) {
-            // The exception's own message quotes the line, which may hold a secret.
-            throw new ComposeException(
-                    "%s: This is not valid YAML: %s.".formatted(place(file, e.getProblemMark()), e.getProblem()));
-        } catch (YamlEngineException e) {
-            throw new ComposeException("%s: This is not valid YAML: %s.".formatted(file, e.getMessage()));
-        }
+        List<ComposeValue> documents = new ArrayList<>();
+        new YamlText(file, text).checked().documents(root -> {
+            var empty =
+                    new ComposeValue("", YamlText.place(file, root.getStartMark()), scope, new Absent(), MergeTag.NONE);
+            return documents.add(read(file, root, empty, 0));
+        });
+        return documents;
     }
 
     /** Counts a copy of a value against the project's bounds, and throws if that exceeds them. */
@@ -96,25 +67,6 @@ final class ComposeYaml {
         characters += text.length();
         if (++values > MAX_VALUES || characters > MAX_CHARACTERS) {
             throw new ComposeException("The project has too many values.");
-        }
-    }
-
-    /** The parser does not recurse, but the composer does. It also never finishes a mapping that merges itself. */
-    private static void checkDepth(String file, Iterable<Event> events) {
-        Deque<Optional<Anchor>> open = new ArrayDeque<>();
-        for (Event event : events) {
-            if (event instanceof CollectionStartEvent start) {
-                open.push(start.getAnchor());
-            } else if (event instanceof CollectionEndEvent) {
-                open.pop();
-            } else if (event instanceof AliasEvent alias && open.contains(alias.getAnchor())) {
-                throw new ComposeException("%s: An alias cannot be a part of the value that it names."
-                        .formatted(place(file, event.getStartMark())));
-            }
-            if (open.size() > MAX_DEPTH) {
-                throw new ComposeException("%s: The document has more than %d levels of nesting."
-                        .formatted(place(file, event.getStartMark()), MAX_DEPTH));
-            }
         }
     }
 
@@ -170,10 +122,6 @@ final class ComposeYaml {
             case "!override" -> MergeTag.OVERRIDE;
             default -> MergeTag.NONE;
         };
-        return new ComposeValue(key, place(file, line.getStartMark()), scope, new Absent(), merge);
-    }
-
-    private static String place(String file, Optional<Mark> mark) {
-        return file + mark.map(at -> ":" + (at.getLine() + 1)).orElse("");
+        return new ComposeValue(key, YamlText.place(file, line.getStartMark()), scope, new Absent(), merge);
     }
 }

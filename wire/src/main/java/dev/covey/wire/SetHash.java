@@ -2,7 +2,7 @@ package dev.covey.wire;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.wire.v1.Item;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -17,7 +17,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -32,10 +31,8 @@ public final class ManifestApplier {
      * @param prune whether to delete undeclared resources of the declared kinds
      * @param resend whether to send the updatable fields that the API does not return
      * @param environment the variables that {@code fromEnv} reads
-     * @param sizes converts a size such as 2GiB to bytes
      */
-    public record ApplyOptions(
-            boolean prune, boolean resend, Map<String, String> environment, ToLongFunction<String> sizes) {
+    public record ApplyOptions(boolean prune, boolean resend, Map<String, String> environment) {
 
         @Override
         public String toString() {
@@ -58,7 +55,7 @@ public final class ManifestApplier {
         this.external = new ExternalValues(options.environment(), files.projectFiles());
         ManifestErrors errors = new ManifestErrors();
 
-        files.forEachDocument(document -> new ManifestBinder(document, errors, options.sizes())
+        files.forEachDocument(document -> new ManifestBinder(document, errors)
                 .bind(inventory::schema)
                 .ifPresent(manifest -> add(manifests, manifest, errors)));
         errors.requireNone(output);

@@ -5,18 +5,17 @@ import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.json.Json;
-import java.time.DateTimeException;
-import java.time.Instant;
+import dev.covey.model.units.DateText;
+import dev.covey.model.units.NumberText;
+import dev.covey.model.units.UnreadableValueException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.ToLongFunction;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -39,13 +38,12 @@ final class ManifestBinder {
 
     private final ManifestReader.YamlDocument document;
     private final ManifestErrors errors;
-    private final ToLongFunction<String> sizes;
+
     private int values;
 
-    ManifestBinder(ManifestReader.YamlDocument document, ManifestErrors errors, ToLongFunction<String> sizes) {
+    ManifestBinder(ManifestReader.YamlDocument document, ManifestErrors errors) {
         this.document = document;
         this.errors = errors;
-        this.sizes = sizes;
     }
 
     Optional<ResourceManifest> bind(Function<DeclaredKind, KindSchema> schemas) {
@@ -159,14 +157,12 @@ final class ManifestBinder {
     }
 
     private JsonNode integer(String field, Node node, String text, OpenApiSchema schema) {
-        boolean size = field.toLowerCase(Locale.ROOT).endsWith("bytes");
-        if (size && text.matches("[0-9]{1,6}(\\.[0-9]{1,3})? ?[kKMGT]i?B")) {
-            return NODES.numberNode(sizes.applyAsLong(text));
+        long number;
+        try {
+            number = text.matches("-[0-9]{1,18}") ? Long.parseLong(text) : NumberText.field(field, text);
+        } catch (UnreadableValueException e) {
+            return unreadable(field, node, e);
         }
-        if (!text.matches("-?[0-9]{1,18}")) {
-            return wrong(field, node, size ? "a number of bytes, or a size such as 50GB or 2GiB" : "a whole number");
-        }
-        long number = Long.parseLong(text);
         long min = schema.minimum();
         long max = schema.maximum();
         return number < min || number > max
@@ -187,11 +183,15 @@ final class ManifestBinder {
             return NODES.stringNode(text.get());
         }
         try {
-            String time = text.get().length() == 10 ? text.get() + "T00:00:00Z" : text.get();
-            return NODES.stringNode(Instant.parse(time).toString());
-        } catch (DateTimeException e) {
-            return wrong(field, node, "a date such as 2031-01-31 or 2031-01-31T12:00:00Z");
+            return NODES.stringNode(DateText.parse(text.get()).toString());
+        } catch (UnreadableValueException e) {
+            return unreadable(field, node, e);
         }
+    }
+
+    private JsonNode unreadable(String field, Node node, UnreadableValueException why) {
+        error(node, "'%s' %s".formatted(field, why.reason()));
+        return NODES.nullNode();
     }
 
     private JsonNode source(String field, MappingNode mapping) {

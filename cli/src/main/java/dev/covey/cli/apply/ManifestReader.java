@@ -3,36 +3,23 @@ package dev.covey.cli.apply;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.TextFile;
+import dev.covey.compose.ComposeException;
+import dev.covey.compose.YamlText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
-import org.snakeyaml.engine.v2.common.Anchor;
-import org.snakeyaml.engine.v2.events.AliasEvent;
-import org.snakeyaml.engine.v2.events.CollectionEndEvent;
-import org.snakeyaml.engine.v2.events.CollectionStartEvent;
-import org.snakeyaml.engine.v2.events.Event;
-import org.snakeyaml.engine.v2.exceptions.Mark;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
-import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** Parses YAML files into documents. It builds no objects from tags, and bounds size, depth and aliases. */
 public final class ManifestReader {
@@ -41,7 +28,7 @@ public final class ManifestReader {
     record YamlDocument(Path file, Node root) {
 
         String place(Node node) {
-            return ManifestReader.place(file, node.getStartMark());
+            return YamlText.place(name(file), node.getStartMark());
         }
     }
 
@@ -51,17 +38,10 @@ public final class ManifestReader {
     /** The size up to which a file is read that can only be a Compose file. */
     public static final int MAX_COMPOSE_BYTES = 16 << 20;
 
-    private static final LoadSettings SETTINGS = LoadSettings.builder()
-            .setSchema(new CoreSchema())
-            .setCodePointLimit(MAX_BYTES)
-            .setMaxAliasesForCollections(1000)
-            .build();
-
     private static final int MAX_FILES = 10_000;
-    private static final int MAX_DEPTH = 16;
 
     /** The trees of a large export would not fit into memory together, so each is built when it is used. */
-    private final List<Map.Entry<Path, String>> texts = new ArrayList<>();
+    private final List<Map.Entry<Path, YamlText>> texts = new ArrayList<>();
 
     private final Map<Path, String> composeFiles = new LinkedHashMap<>();
     private final ProjectFiles projectFiles;
@@ -101,15 +81,13 @@ public final class ManifestReader {
 
     /** Parses the documents other than Compose files, one after another. */
     void forEachDocument(Consumer<YamlDocument> action) {
-        texts.forEach(text -> parse(text.getKey(), () -> {
-            for (Node root : new Compose(SETTINGS).composeAllFromString(text.getValue())) {
-                if (!isCompose(root)
-                        || !composeFiles.containsKey(
-                                text.getKey().toAbsolutePath().normalize())) {
-                    documentsIn(root).forEach(node -> action.accept(new YamlDocument(text.getKey(), node)));
-                }
+        texts.forEach(file -> parsing(() -> file.getValue().documents(root -> {
+            if (!isCompose(root)
+                    || !composeFiles.containsKey(file.getKey().toAbsolutePath().normalize())) {
+                documentsIn(root).forEach(node -> action.accept(new YamlDocument(file.getKey(), node)));
             }
-        }));
+            return true;
+        })));
     }
 
     private static Stream<Node> documentsIn(Node root) {
@@ -155,28 +133,16 @@ public final class ManifestReader {
 
     /** The first document with content says whether a file is a Compose file. */
     private void add(Path file, String text) {
-        parse(file, () -> {
-            checkDepth(file, new Parse(SETTINGS).parseString(text));
-            for (Node root : new Compose(SETTINGS).composeAllFromString(text)) {
-                if (isCompose(root)) {
-                    composeFiles.put(file.toAbsolutePath().normalize(), text);
-                } else if (documentsIn(root).findAny().isPresent()) {
-                    texts.add(Map.entry(file, text));
-                    return;
-                }
+        var yaml = new YamlText(name(file), text);
+        parsing(() -> yaml.checked().documents(root -> {
+            if (isCompose(root)) {
+                composeFiles.put(file.toAbsolutePath().normalize(), text);
+            } else if (documentsIn(root).findAny().isPresent()) {
+                texts.add(Map.entry(file, yaml));
+                return false;
             }
-        });
-    }
-
-    private static void parse(Path file, Runnable parser) {
-        try {
-            parser.run();
-        } catch (MarkedYamlEngineException e) {
-            // The exception's own message quotes the line, which may hold a secret.
-            throw usage("%s: This is not valid YAML: %s.".formatted(place(file, e.getProblemMark()), e.getProblem()));
-        } catch (YamlEngineException e) {
-            throw usage("%s: This is not valid YAML: %s.".formatted(place(file, Optional.empty()), e.getMessage()));
-        }
+            return true;
+        }));
     }
 
     private static boolean isCompose(Node root) {
@@ -188,28 +154,16 @@ public final class ManifestReader {
         return (keys.contains("services") || keys.contains("include")) && !keys.contains("kind");
     }
 
-    /** The parser does not recurse, but the composer does. It also never finishes a mapping that merges itself. */
-    private static void checkDepth(Path file, Iterable<Event> events) {
-        Deque<Optional<Anchor>> open = new ArrayDeque<>();
-        for (Event event : events) {
-            if (event instanceof CollectionStartEvent start) {
-                open.push(start.getAnchor());
-            } else if (event instanceof CollectionEndEvent) {
-                open.pop();
-            } else if (event instanceof AliasEvent alias && open.contains(alias.getAnchor())) {
-                throw usage("%s: An alias cannot be a part of the value that it names."
-                        .formatted(place(file, event.getStartMark())));
-            }
-            if (open.size() > MAX_DEPTH) {
-                throw usage("%s: The document has more than %d levels of nesting."
-                        .formatted(place(file, event.getStartMark()), MAX_DEPTH));
-            }
-        }
+    private static String name(Path file) {
+        return isStandardInput(file) ? "standard input" : file.toString();
     }
 
-    private static String place(Path file, Optional<Mark> mark) {
-        return (isStandardInput(file) ? "standard input" : file.toString())
-                + mark.map(at -> ":" + (at.getLine() + 1)).orElse("");
+    private static void parsing(Runnable parser) {
+        try {
+            parser.run();
+        } catch (ComposeException e) {
+            throw usage(String.valueOf(e.getMessage()));
+        }
     }
 
     private static CliException usage(String message) {

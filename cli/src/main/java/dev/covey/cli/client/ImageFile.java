@@ -2,10 +2,10 @@ package dev.covey.cli.client;
 
 import dev.covey.cli.api.Api;
 import dev.covey.cli.output.CellFormatter;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.guests.storage.ImageChecksum;
 import dev.covey.model.guests.storage.ImageLayoutDetector;
 import dev.covey.model.json.EnumNames;
-import dev.covey.pki.Sha256Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;

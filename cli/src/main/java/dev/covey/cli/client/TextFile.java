@@ -1,7 +1,9 @@
 package dev.covey.cli.client;
 
+import dev.covey.model.units.ByteSizes;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Serial;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -15,8 +17,6 @@ public final class TextFile {
 
     private static final int LONGEST = 256 * 1024;
 
-    private static final int MIB = 1 << 20;
-
     private TextFile() {}
 
     /** Returns a file of at most 256 KiB, or throws a usage error. */
@@ -28,7 +28,7 @@ public final class TextFile {
     public static String read(Path file, int maxBytes) {
         try (InputStream in = Files.newInputStream(file)) {
             if (Files.size(file) > maxBytes) {
-                throw tooLarge(maxBytes);
+                throw new TooLargeException(maxBytes);
             }
             return decode(in, maxBytes);
         } catch (IOException e) {
@@ -47,11 +47,15 @@ public final class TextFile {
         return new CliException(ExitCode.USAGE, "Cannot read '%s'. %s".formatted(name, cause));
     }
 
-    private static IOException tooLarge(int maxBytes) {
-        return new IOException(
-                maxBytes % MIB == 0
-                        ? "It is larger than %d MiB".formatted(maxBytes / MIB)
-                        : "It is larger than %d KiB".formatted(maxBytes / 1024));
+    /** Says that a text is longer than its limit. */
+    public static final class TooLargeException extends IOException {
+
+        @Serial
+        private static final long serialVersionUID = 1;
+
+        TooLargeException(int maxBytes) {
+            super("It is larger than " + ByteSizes.binary(maxBytes));
+        }
     }
 
     /** Removes the final line break from a text of one line, where an editor or {@code echo} has put it. */
@@ -63,7 +67,7 @@ public final class TextFile {
     public static String decode(InputStream in, int maxBytes) throws IOException {
         byte[] bytes = in.readNBytes(maxBytes + 1);
         if (bytes.length > maxBytes) {
-            throw tooLarge(maxBytes);
+            throw new TooLargeException(maxBytes);
         }
         return StandardCharsets.UTF_8
                 .newDecoder()

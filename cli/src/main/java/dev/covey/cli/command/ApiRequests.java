@@ -5,31 +5,25 @@ import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
+import dev.covey.model.units.ByteSizes;
+import dev.covey.model.units.DateText;
+import dev.covey.model.units.DurationText;
+import dev.covey.model.units.UnreadableValueException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Builds API paths for commands, and parses sizes and durations. */
 public final class ApiRequests {
 
     private static final String CLUSTER = "/v1/clusters/self";
-    private static final Pattern SIZE =
-            Pattern.compile("([0-9]{1,15}(?:\\.[0-9]{1,3})?) ?(?:([KMGTP])(i?))?B?", Pattern.CASE_INSENSITIVE);
-    private static final Pattern SPAN = Pattern.compile("([0-9]{1,9})([smhd])");
-
-    private static final BigDecimal LARGEST_SIZE = new BigDecimal("1e18");
-    private static final Instant LAST_DATE = Instant.parse("9999-12-31T00:00:00Z");
 
     private ApiRequests() {}
 
@@ -60,27 +54,14 @@ public final class ApiRequests {
                 : values.stream().filter(value -> !value.isEmpty()).toList();
     }
 
-    /** Reads a size in bytes, such as {@code 10GB}, {@code 1.5T} (powers of 1000) or {@code 500MiB} (of 1024). */
+    /** Reads an amount of traffic, such as {@code 50GB}. */
     public static long size(String text) {
-        Matcher matcher = SIZE.matcher(text.strip());
-        if (matcher.matches()) {
-            String unit = Objects.requireNonNullElse(matcher.group(2), "").toUpperCase(Locale.ROOT);
-            BigDecimal step = BigDecimal.valueOf("i".equalsIgnoreCase(matcher.group(3)) ? 1024 : 1000);
-            BigDecimal bytes = new BigDecimal(matcher.group(1)).multiply(step.pow(" KMGTP".indexOf(unit)));
-            // Half a byte would become 0, which means no limit.
-            if (bytes.compareTo(LARGEST_SIZE) <= 0 && (bytes.signum() == 0 || bytes.compareTo(BigDecimal.ONE) >= 0)) {
-                return bytes.longValue();
-            }
-        }
-        throw usage("a size up to 1000 PB such as 50GB, 1.5TB, 500MiB or 0", text);
+        return read(text, () -> ByteSizes.parse(text, ByteSizes.Measure.TRAFFIC));
     }
 
-    /** Reads a size of memory or disk. As in QEMU and Docker, {@code 2G} means 2 GiB. */
+    /** Reads a size of memory or disk, such as {@code 2G}. */
     public static long capacity(String text) {
-        if (text.matches("[1-9][0-9]{0,5}")) { // Proxmox VE counts in MiB and GiB
-            throw usage("a size with a unit, such as %1$sM or %1$sG".formatted(text), text);
-        }
-        return size(text.matches("(?i)[0-9.]+[KMGTP]") ? text + "i" : text);
+        return read(text, () -> ByteSizes.parse(text, ByteSizes.Measure.CAPACITY));
     }
 
     /** Converts a number from 0 to 1000 to thousandths. */
@@ -101,19 +82,14 @@ public final class ApiRequests {
         }
     }
 
-    /** Reads a duration such as {@code 30m} or {@code 7d}. */
+    /** Reads a duration of whole seconds, such as {@code 30m} or {@code 7d}. */
     public static Duration parseDuration(String text) {
-        Matcher matcher = SPAN.matcher(text.strip());
-        if (!matcher.matches()) {
-            throw usage("a duration such as 30m, 24h or 7d", text);
-        }
-        long number = Long.parseLong(matcher.group(1));
-        return switch (matcher.group(2)) {
-            case "s" -> Duration.ofSeconds(number);
-            case "m" -> Duration.ofMinutes(number);
-            case "h" -> Duration.ofHours(number);
-            default -> Duration.ofDays(number);
-        };
+        return Duration.ofSeconds(read(text, () -> DurationText.parse(text, Duration.ofSeconds(1))));
+    }
+
+    /** Reads a duration in milliseconds. */
+    public static long parseMillis(String text) {
+        return read(text, () -> DurationText.parse(text, Duration.ofMillis(1)));
     }
 
     /** Reads cluster time when asked. Expiry is judged by it, so durations must count from it. */
@@ -123,17 +99,15 @@ public final class ApiRequests {
 
     /** Reads a date such as {@code 2031-01-31}, an instant, or a duration from now. */
     public static Instant parseInstant(String text, InstantSource clock) {
+        return read(text, () -> DateText.parse(text, clock));
+    }
+
+    private static <T> T read(String text, Supplier<T> parser) {
         try {
-            Instant at = SPAN.matcher(text).matches()
-                    ? clock.instant().plus(parseDuration(text))
-                    : Instant.parse(text.length() == 10 ? text + "T00:00:00Z" : text);
-            if (at.isBefore(LAST_DATE)) {
-                return at;
-            }
-        } catch (DateTimeException e) {
-            // reported below, like a date that is out of range
+            return parser.get();
+        } catch (UnreadableValueException e) {
+            throw new CliException(ExitCode.USAGE, "'%s' %s".formatted(CellFormatter.quoted(text), e.reason()));
         }
-        throw usage("a date such as 2031-01-31, 2031-01-31T12:00:00Z or 30d", text);
     }
 
     private static CliException usage(String allowed, String found) {

@@ -151,11 +151,9 @@ public final class SettingOptions {
         return switch (option.format()) {
             case TRAFFIC -> nodes.numberNode(ApiRequests.size(text));
             case CAPACITY -> text.equals("auto") ? nodes.nullNode() : nodes.numberNode(ApiRequests.capacity(text));
-            case SECONDS ->
-                nodes.numberNode(
-                        text.equals("0") ? 0 : ApiRequests.parseDuration(text).toSeconds());
+            case SECONDS -> nodes.numberNode(ApiRequests.parseDuration(text).toSeconds());
             case MINUTES -> {
-                Duration time = text.equals("0") ? Duration.ZERO : ApiRequests.parseDuration(text);
+                Duration time = ApiRequests.parseDuration(text);
                 long minutes = time.toMinutes();
                 if (!time.equals(Duration.ofMinutes(minutes))) {
                     throw new CliException(ExitCode.USAGE, option.name() + " counts in minutes, such as 1m or 2m.");

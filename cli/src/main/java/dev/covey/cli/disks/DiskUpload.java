@@ -8,11 +8,11 @@ import dev.covey.cli.client.CommandWaiter;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.model.guests.storage.UploadPosition;
+import dev.covey.model.units.ByteSizes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
 import java.util.function.Supplier;
@@ -58,7 +58,7 @@ public final class DiskUpload {
         if (stored.position() > 0) {
             waiter.notes()
                     .accept("%s: comparing the %s that have arrived earlier."
-                            .formatted(name, amount(stored.position())));
+                            .formatted(name, ByteSizes.binary(stored.position())));
         }
         for (int passes = 0; !pass(); passes++) {
             if (passes == MAX_PASSES) {
@@ -70,7 +70,7 @@ public final class DiskUpload {
         }
         waiter.notes()
                 .accept("%s: all %s are copied; %s of data were sent."
-                        .formatted(name, amount(disk.bytes()), amount(sentBytes)));
+                        .formatted(name, ByteSizes.binary(disk.bytes()), ByteSizes.binary(sentBytes)));
     }
 
     /** Makes the copy durable and the volume usable, and returns that. */
@@ -147,13 +147,11 @@ public final class DiskUpload {
             reported = waiter.clock().instant();
             waiter.notes()
                     .accept("%s: %s of %s (%d %%)"
-                            .formatted(name, amount(offset), amount(disk.bytes()), 100 * offset / disk.bytes()));
+                            .formatted(
+                                    name,
+                                    ByteSizes.binary(offset),
+                                    ByteSizes.binary(disk.bytes()),
+                                    100 * offset / disk.bytes()));
         }
-    }
-
-    private static String amount(long bytes) {
-        return bytes < 1 << 30
-                ? Math.ceilDiv(bytes, 1 << 20) + " MiB"
-                : String.format(Locale.ROOT, "%.1f GiB", (double) bytes / (1 << 30));
     }
 }

@@ -1,6 +1,7 @@
 package dev.covey.cli.disks;
 
 import dev.covey.model.guests.storage.DiskBus;
+import dev.covey.model.units.ByteSizes;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,7 +16,7 @@ import java.util.regex.Pattern;
  */
 public record ProxmoxDisk(String key, String volume, String format, DiskBus bus, String serial, long bytes) {
 
-    private static final Pattern SIZE = Pattern.compile("(\\d{1,6})([KMGT])");
+    private static final Pattern SIZE = Pattern.compile("\\d{1,6}[KMG]|\\d{1,5}T");
 
     private static final Pattern FORMAT = Pattern.compile("\\.(qcow2|vmdk)$");
 
@@ -37,7 +38,7 @@ public record ProxmoxDisk(String key, String volume, String format, DiskBus bus,
                 properties.getOrDefault("format", ending.find() ? ending.group(1) : "raw"),
                 bus,
                 properties.getOrDefault("serial", usual),
-                size.matches() ? Long.parseLong(size.group(1)) << (10 * " KMGT".indexOf(size.group(2))) : 0);
+                size.matches() ? ByteSizes.parse(size.group(), ByteSizes.Measure.FOREIGN) : 0);
     }
 
     static String volume(Map<String, String> properties) {

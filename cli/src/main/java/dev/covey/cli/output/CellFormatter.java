@@ -2,6 +2,7 @@ package dev.covey.cli.output;
 
 import dev.covey.model.DisplayNames;
 import dev.covey.model.ValueFormat;
+import dev.covey.model.units.ByteSizes;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
@@ -12,8 +13,6 @@ import tools.jackson.databind.JsonNode;
 
 /** Formats JSON values for table cells. Control characters never reach the terminal. */
 public final class CellFormatter {
-
-    private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB", "PB", "EB"};
 
     private static final int MAX_QUOTE = 80;
     private static final Pattern UNSAFE = Pattern.compile("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069&&[^\\n]]");
@@ -107,26 +106,14 @@ public final class CellFormatter {
         return node.isNumber() ? bytes(node.asLong()) : "";
     }
 
-    /** A number of bytes with a decimal unit, as traffic is sold: 1 GB is 10^9 bytes. */
+    /** A number of bytes with a decimal unit, as traffic is sold. */
     public static String bytes(long bytes) {
-        double value = bytes;
-        int unit = 0;
-        while (value >= 1000 && unit < UNITS.length - 1) {
-            value /= 1000;
-            unit++;
-        }
-        return unit == 0
-                ? bytes + " B"
-                : String.format(Locale.ROOT, "%.1f %s", value, UNITS[unit]).replaceFirst("(?<=[0-9]{2})\\.0 ", " ");
+        return ByteSizes.decimal(bytes).toString();
     }
 
-    /** Formats a size of memory or disk with a binary unit, such as {@code 2 GiB}. */
+    /** Formats a size of memory or disk with a binary unit, such as {@code 2 GiB}; nothing for 0. */
     public static String capacity(JsonNode node) {
-        long bytes = node.asLong(0);
-        int shift = bytes >= 1L << 40 ? 40 : bytes >= 1L << 30 ? 30 : 20;
-        String number = String.format(Locale.ROOT, "%.1f", (double) bytes / (1L << shift))
-                .replace(".0", "");
-        return bytes == 0 ? "" : number + " " + "MGT".charAt(shift / 10 - 2) + "iB";
+        return node.asLong(0) == 0 ? "" : ByteSizes.binary(node.asLong()).toString();
     }
 
     /** Formats a fraction as a percentage. */

@@ -1,7 +1,7 @@
 package dev.covey.cli.project;
 
 import dev.covey.compose.ComposeSource;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.covey.cli.project;
 
 import dev.covey.cli.client.ImageFile;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.process.ExternalProgram;
 import dev.covey.runtime.process.ProgramResult;
 import dev.covey.runtime.process.TimeLimit;

@@ -3,22 +3,21 @@ package dev.covey.cli.project;
 import dev.covey.cli.apply.ProjectFiles;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.TextFile;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.compose.ComposeBuild;
 import dev.covey.compose.ComposeException;
 import dev.covey.compose.ComposeSource;
 import dev.covey.model.disk.DurableFiles;
-import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,9 +100,9 @@ final class LocalProject implements ComposeSource, AutoCloseable {
             return Optional.of(named.get(file));
         }
         try (InputStream in = Files.newInputStream(permitted(file))) {
-            byte[] bytes = in.readNBytes(maxBytes + 1);
-            String text = new String(bytes, StandardCharsets.UTF_8);
-            return Optional.of(text).filter(_ -> bytes.length <= maxBytes && Arrays.equals(Json.utf8(text), bytes));
+            return Optional.of(TextFile.decode(in, maxBytes));
+        } catch (CharacterCodingException | TextFile.TooLargeException e) {
+            return Optional.empty();
         } catch (IOException e) {
             throw unreadable(file, e);
         }

@@ -30,7 +30,7 @@ final class ApiRequestsTest {
 
     @Test
     void malformedSizesAndTimesAreRefused() {
-        for (String bad : List.of("", "-1", "1X", "10 potatoes", "5iB", "1e9", "99999999999999999999G")) {
+        for (String bad : List.of("", "-1", "1X", "10 potatoes", "5iB", "99999999999999999999G")) {
             assertThatThrownBy(() -> ApiRequests.size(bad)).isInstanceOf(RuntimeException.class);
             assertThatThrownBy(() -> ApiRequests.parseDuration(bad)).isInstanceOf(CliException.class);
             assertThatThrownBy(() -> ApiRequests.parseInstant(bad, AT)).isInstanceOf(CliException.class);

@@ -3,7 +3,7 @@ package dev.covey.cli.project;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.compose.ComposeSource.ArchiveUse;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.runtime.process.ExternalProgram;
 import dev.covey.runtime.process.TimeLimit;
 import java.io.IOException;

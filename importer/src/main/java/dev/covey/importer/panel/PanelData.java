@@ -1,6 +1,6 @@
 package dev.covey.importer.panel;
 
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

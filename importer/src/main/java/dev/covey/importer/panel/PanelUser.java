@@ -2,8 +2,8 @@ package dev.covey.importer.panel;
 
 import dev.covey.importer.database.SourceRow;
 import dev.covey.model.DisplayNames;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Sha256Digests;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.covey.importer.panel;
 
 import dev.covey.importer.database.SourceDatabase;
 import dev.covey.importer.database.SourceRow;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Sha256Digests;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;

@@ -516,7 +516,7 @@ final class ApplyCommandTest {
                 new ManifestReader(List.of(Path.of("-")), List.of(), Files.newInputStream(file)),
                 cluster.client(),
                 new OutputPrinter(OutputFormat.TABLE, ignored, ignored),
-                new ManifestApplier.ApplyOptions(false, false, Map.of("NOTE", "mine"), Long::parseLong));
+                new ManifestApplier.ApplyOptions(false, false, Map.of("NOTE", "mine")));
         cluster.client().patch("/v1/clusters/self/users/ben", Map.of("note", "theirs"));
         assertThatThrownBy(() ->
                         applier.apply(InstantSource.system(), Duration.ZERO, true, Optional::empty, _ -> {}, List::of))

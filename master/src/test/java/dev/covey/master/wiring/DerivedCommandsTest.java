@@ -149,7 +149,7 @@ final class DerivedCommandsTest {
     void aRefusalNamesTheOption() {
         assertThat(tried("user create anna --note " + "x".repeat(4001)).err()).startsWith("covey: --note ");
         assertThat(tried("flavor create tiny --memory 1K").err()).startsWith("covey: --memory ");
-        assertThat(tried("user create anna --limit lots").err()).contains("'lots' is not a size");
+        assertThat(tried("user create anna --limit lots").err()).contains("'lots' must be a size");
         assertThat(tried(INBOUND + " --port 70000").err()).startsWith("covey: --port ");
         assertThat(tried(INBOUND + " --allow-network nonsense").err()).startsWith("covey: --allow-network ");
         assertThat(tried("inbound create front --node master-1").err()).contains("--masquerade");

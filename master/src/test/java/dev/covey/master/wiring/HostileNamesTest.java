@@ -3,12 +3,12 @@ package dev.covey.master.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.vpn.subscription.format.ShareLinks;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeStatus;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.InboundStatus;
 import dev.covey.model.vpn.VpnKinds;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

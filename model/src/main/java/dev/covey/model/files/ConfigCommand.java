@@ -1,8 +1,8 @@
 package dev.covey.model.files;
 
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.json.Json;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.HexFormat;
 
@@ -26,16 +26,12 @@ public record ConfigCommand(String path, String suffix, String script, long vers
 
     /** Returns a digest that changes with the rule and with the names and contents of its files. */
     public String fingerprint(Collection<ConfigEntry> entries) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            entries.stream()
-                    .filter(this::covers)
-                    .map(entry -> entry.path() + "\n" + entry.digest())
-                    .sorted()
-                    .forEachOrdered(line -> digest.update(Json.utf8(line)));
-            return HexFormat.of().formatHex(digest.digest(Json.bytes(this)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        MessageDigest digest = Sha256Digests.newDigest();
+        entries.stream()
+                .filter(this::covers)
+                .map(entry -> entry.path() + "\n" + entry.digest())
+                .sorted()
+                .forEachOrdered(line -> digest.update(Json.utf8(line)));
+        return HexFormat.of().formatHex(digest.digest(Json.bytes(this)));
     }
 }

@@ -4,8 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Setting;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.covey.model.Sha256Digests;
 import java.util.HexFormat;
 import java.util.Locale;
 
@@ -98,11 +97,7 @@ public record GuestInterface(
         if (!mac.isEmpty()) {
             return mac;
         }
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest((instance + "/" + key()).getBytes(UTF_8));
-            return "02:" + HexFormat.ofDelimiter(":").formatHex(digest, 0, 5);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        byte[] digest = Sha256Digests.sha256((instance + "/" + key()).getBytes(UTF_8));
+        return "02:" + HexFormat.ofDelimiter(":").formatHex(digest, 0, 5);
     }
 }

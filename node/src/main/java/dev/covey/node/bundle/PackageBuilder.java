@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.runtime.process.ExternalProgram;
 import dev.covey.runtime.process.ProgramTimeoutException;
@@ -20,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
@@ -202,7 +202,7 @@ public final class PackageBuilder {
 
     /** Returns a cheap fingerprint of the installation from its real path and file metadata. */
     private String fingerprint() throws IOException {
-        MessageDigest digest = newDigest();
+        MessageDigest digest = Sha256Digests.newDigest();
         Path real = home.toRealPath();
         digest.update(real.toString().getBytes(StandardCharsets.UTF_8));
         try (Stream<Path> files = Files.list(real.resolve("lib"))) {
@@ -216,19 +216,11 @@ public final class PackageBuilder {
 
     /** Returns a file's SHA-256 in hexadecimal. */
     public static String sha256(Path file) throws IOException {
-        MessageDigest digest = newDigest();
+        MessageDigest digest = Sha256Digests.newDigest();
         try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
             in.transferTo(java.io.OutputStream.nullOutputStream());
         }
         return HexFormat.of().formatHex(digest.digest());
-    }
-
-    private static MessageDigest newDigest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e); // every Java has it
-        }
     }
 
     /** Returns the Debian name of this machine's architecture. */

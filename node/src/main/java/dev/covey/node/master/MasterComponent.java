@@ -64,7 +64,7 @@ import dev.covey.node.member.StoreComponent;
 import dev.covey.node.program.InstallDirectory;
 import dev.covey.node.program.XrayLocator;
 import dev.covey.node.upgrade.SignedReleases;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.password.PasswordHasher;
 import dev.covey.pki.secretfile.SecretFile;

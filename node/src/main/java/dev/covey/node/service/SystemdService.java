@@ -2,8 +2,8 @@ package dev.covey.node.service;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.disk.DurableFiles;
-import dev.covey.pki.Sha256Digests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.covey.node.unjoined;
 
 import dev.covey.model.ProblemException;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.node.directory.DataDirectory;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.covey.node.unjoined;
 
 import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

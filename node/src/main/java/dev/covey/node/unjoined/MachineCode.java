@@ -2,9 +2,9 @@ package dev.covey.node.unjoined;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Sha256Digests;
 import dev.covey.pki.RandomSource;
 import dev.covey.pki.RandomText;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.net.RateLimiter;
 import dev.covey.runtime.time.Clock;
 import java.net.InetAddress;

@@ -5,7 +5,7 @@ import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.master.platform.outbound.OutboundRequest;
 import dev.covey.master.platform.outbound.OutboundResponse;
 import dev.covey.model.FieldChecks;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

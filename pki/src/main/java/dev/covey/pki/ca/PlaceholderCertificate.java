@@ -1,6 +1,6 @@
 package dev.covey.pki.ca;
 
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PemCodec;
 import java.math.BigInteger;

@@ -1,6 +1,6 @@
 package dev.covey.pki.identity;
 
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.pki.x509.X509Fingerprint;
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;

@@ -1,6 +1,6 @@
 package dev.covey.pki.join;
 
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 
 /**
  * Derives the tickets with which a machine without a certificate gets past a restricted console. A ticket only makes a

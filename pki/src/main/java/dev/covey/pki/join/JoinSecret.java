@@ -2,8 +2,8 @@ package dev.covey.pki.join;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Sha256Digests;
 import dev.covey.pki.RandomSource;
-import dev.covey.pki.Sha256Digests;
 import java.util.Base64;
 
 /** The secret of a join string: 160 random bits, so a plain SHA-256 hash is safe to store. Redacted when printed. */

@@ -2,9 +2,9 @@ package dev.covey.pki.join;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.model.net.HostPort;
-import dev.covey.pki.Sha256Digests;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

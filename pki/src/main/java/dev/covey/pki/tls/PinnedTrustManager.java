@@ -2,7 +2,7 @@ package dev.covey.pki.tls;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.X509Fingerprint;

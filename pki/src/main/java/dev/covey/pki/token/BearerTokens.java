@@ -1,8 +1,8 @@
 package dev.covey.pki.token;
 
+import dev.covey.model.Sha256Digests;
 import dev.covey.pki.RandomSource;
 import dev.covey.pki.RandomText;
-import dev.covey.pki.Sha256Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;

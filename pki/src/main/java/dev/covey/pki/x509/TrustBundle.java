@@ -1,7 +1,7 @@
 package dev.covey.pki.x509;
 
 import dev.covey.model.FieldChecks;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;

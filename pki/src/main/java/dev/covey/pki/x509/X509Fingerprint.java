@@ -1,6 +1,6 @@
 package dev.covey.pki.x509;
 
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import java.security.PublicKey;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;

@@ -2,7 +2,7 @@ package dev.covey.pki.ca;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PemCodec;
 import dev.covey.pki.x509.X509Fingerprint;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.cluster.nodes.NodeRole;
 import dev.covey.model.net.HostPort;
 import dev.covey.pki.ProblemAssertions;
-import dev.covey.pki.Sha256Digests;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.covey.pki.tls;
 
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

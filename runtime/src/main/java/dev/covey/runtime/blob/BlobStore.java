@@ -1,5 +1,6 @@
 package dev.covey.runtime.blob;
 
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.disk.DurableFiles;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -138,22 +138,18 @@ public final class BlobStore {
     }
 
     private static Part read(Path file) throws IOException {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            long length = 0;
-            if (Files.exists(file)) {
-                try (InputStream in = Files.newInputStream(file)) {
-                    byte[] buffer = new byte[1 << 16];
-                    for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
-                        digest.update(buffer, 0, n);
-                        length += n;
-                    }
+        MessageDigest digest = Sha256Digests.newDigest();
+        long length = 0;
+        if (Files.exists(file)) {
+            try (InputStream in = Files.newInputStream(file)) {
+                byte[] buffer = new byte[1 << 16];
+                for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
+                    digest.update(buffer, 0, n);
+                    length += n;
                 }
             }
-            return new Part(digest, length);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
         }
+        return new Part(digest, length);
     }
 
     /**

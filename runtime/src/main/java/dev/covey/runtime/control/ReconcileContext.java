@@ -1,13 +1,12 @@
 package dev.covey.runtime.control;
 
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
@@ -64,12 +63,8 @@ public record ReconcileContext(Resources resources, String epoch, Instant time, 
      */
     public String id(String what) {
         String cause = String.join("\n", what, epoch, Long.toString(view().revision()));
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(Json.utf8(cause));
-            long millis = Math.max(0, time.toEpochMilli()) & 0xffff_ffff_ffffL;
-            return "%012x-%s".formatted(millis, HexFormat.of().formatHex(hash, 0, 4));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        byte[] hash = Sha256Digests.sha256(Json.utf8(cause));
+        long millis = Math.max(0, time.toEpochMilli()) & 0xffff_ffff_ffffL;
+        return "%012x-%s".formatted(millis, HexFormat.of().formatHex(hash, 0, 4));
     }
 }

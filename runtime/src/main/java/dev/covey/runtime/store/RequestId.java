@@ -1,7 +1,6 @@
 package dev.covey.runtime.store;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.covey.model.Sha256Digests;
 
 /**
  * An idempotency key: the store records the outcome under (caller, id) and returns it instead of applying a request
@@ -25,15 +24,11 @@ public record RequestId(String caller, String id, long fingerprint, long since) 
 
     /** The first eight bytes of the SHA-256 of a body. */
     public static long fingerprint(byte[] body) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(body);
-            long value = 0;
-            for (int i = 0; i < Long.BYTES; i++) {
-                value = value << 8 | (digest[i] & 0xff);
-            }
-            return value;
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java platform has SHA-256", e);
+        byte[] digest = Sha256Digests.sha256(body);
+        long value = 0;
+        for (int i = 0; i < Long.BYTES; i++) {
+            value = value << 8 | (digest[i] & 0xff);
         }
+        return value;
     }
 }

@@ -2,8 +2,8 @@ package dev.covey.simulation.console;
 
 import com.google.protobuf.ByteString;
 import dev.covey.model.Resource;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.guests.GuestKinds;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.simulation.ClusterSimulation;
 import dev.covey.simulation.master.JobUnfinishedError;

@@ -32,7 +32,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.elastic.DomainSpec;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.ids.SeededIdGenerator;

@@ -2,11 +2,12 @@ package dev.covey.simulation.worker;
 
 import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceEngine;
+import dev.covey.agent.guests.instances.InstanceEngine.Container;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.RootTrash;
 import dev.covey.agent.guests.watchdog.SingletonWatchdog;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.guests.GuestKinds;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.time.SingletonTimeouts;
 import dev.covey.simulation.time.NodeClock;
 import dev.covey.simulation.time.VirtualTimeScheduler;

@@ -1,9 +1,9 @@
 package dev.covey.simulation.worker;
 
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.guests.storage.PulledImage;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.wire.v1.InstanceItem;
 import java.io.IOException;

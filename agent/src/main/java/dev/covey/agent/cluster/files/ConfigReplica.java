@@ -2,6 +2,7 @@ package dev.covey.agent.cluster.files;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.StoredAt;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.model.files.ConfigCommand;
@@ -9,7 +10,6 @@ import dev.covey.model.files.ConfigEntry;
 import dev.covey.model.files.ConfigProtocol;
 import dev.covey.model.json.Json;
 import dev.covey.model.json.StoredJson;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.hoststate.NftablesTable;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.wire.v1.FirewallRuleset;
 import java.io.IOException;

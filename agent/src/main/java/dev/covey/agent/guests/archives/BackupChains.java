@@ -7,7 +7,7 @@ import dev.covey.agent.guests.volumes.ChangeFile;
 import dev.covey.agent.guests.volumes.DiskFiles;
 import dev.covey.agent.guests.volumes.SnapshotMoment;
 import dev.covey.agent.guests.volumes.VolumeStore;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.runtime.task.CloseStack;

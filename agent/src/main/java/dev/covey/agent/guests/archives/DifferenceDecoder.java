@@ -1,7 +1,7 @@
 package dev.covey.agent.guests.archives;
 
 import dev.covey.agent.guests.volumes.DiskFiles;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.covey.agent.guests.archives;
 
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.disk.DurableFiles;
-import dev.covey.pki.Sha256Digests;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;

@@ -6,7 +6,7 @@ import dev.covey.agent.platform.requests.NodeReplyStream;
 import dev.covey.model.guests.archive.ImageArchive;
 import dev.covey.model.guests.storage.ImageReference;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.NodeReply;

@@ -1,8 +1,8 @@
 package dev.covey.agent.guests.docker;
 
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.guests.archive.ImageArchive;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Sha256Digests;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

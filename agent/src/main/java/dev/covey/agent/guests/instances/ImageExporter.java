@@ -1,7 +1,7 @@
 package dev.covey.agent.guests.instances;
 
 import dev.covey.agent.platform.requests.NodeReplyStream;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.NodeReply;

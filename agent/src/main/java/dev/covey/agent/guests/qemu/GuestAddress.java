@@ -1,9 +1,9 @@
 package dev.covey.agent.guests.qemu;
 
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.guests.PrivateSubnet;
 import dev.covey.model.json.Json;
 import dev.covey.model.net.CidrBlock;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.NetworkAttachmentItem;
 import java.nio.ByteBuffer;

@@ -1,9 +1,9 @@
 package dev.covey.agent.guests.qemu;
 
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.guests.MachineSettings;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Sha256Digests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

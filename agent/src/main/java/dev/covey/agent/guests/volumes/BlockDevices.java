@@ -1,6 +1,6 @@
 package dev.covey.agent.guests.volumes;
 
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.covey.agent.guests.volumes;
 
 import dev.covey.agent.guests.transfer.TransferChannel;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

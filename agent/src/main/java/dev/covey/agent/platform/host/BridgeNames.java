@@ -1,8 +1,7 @@
 package dev.covey.agent.platform.host;
 
+import dev.covey.model.Sha256Digests;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -40,12 +39,8 @@ public final class BridgeNames {
 
     /** Returns the first digits of a text's SHA-256. */
     public static String digest(String text) {
-        try {
-            byte[] all = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(all, 0, BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        byte[] all = Sha256Digests.sha256(text.getBytes(StandardCharsets.UTF_8));
+        return HexFormat.of().formatHex(all, 0, BYTES);
     }
 
     /** Returns whether an interface belongs to a private network or a guest, and not to the engine's own ranges. */

@@ -1,7 +1,7 @@
 package dev.covey.agent.platform.process;
 
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.disk.DurableFiles;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.process.DetachedCommand;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,11 +2,11 @@ package dev.covey.agent.vpn.driver;
 
 import dev.covey.agent.vpn.egress.EgressPolicy;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.json.Json;
 import dev.covey.model.net.HostPort;
 import dev.covey.model.vpn.ConnectionOptions;
 import dev.covey.model.vpn.ProtocolStack;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.EndpointItems;
 import dev.covey.wire.v1.InboundItem;
 import dev.covey.wire.v1.LinkRelayItem;

@@ -1,9 +1,9 @@
 package dev.covey.agent.vpn.driver;
 
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.json.Json;
 import dev.covey.model.net.HostLiterals;
 import dev.covey.model.vpn.ProtocolStack;
-import dev.covey.pki.Sha256Digests;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

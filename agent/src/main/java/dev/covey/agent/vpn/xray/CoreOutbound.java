@@ -2,10 +2,10 @@ package dev.covey.agent.vpn.xray;
 
 import dev.covey.agent.vpn.egress.ChainPosition;
 import dev.covey.agent.vpn.egress.TrafficClasses;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.InboundEndpoint;
 import dev.covey.model.vpn.VpnAccount;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.XrayOutbound;
 import dev.covey.wire.v1.NextHopItem;
 import java.util.List;

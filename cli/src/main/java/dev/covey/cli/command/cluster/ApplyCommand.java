@@ -106,7 +106,7 @@ public final class ApplyCommand implements Runnable {
                 reader,
                 options.client(),
                 options.output(),
-                new ManifestApplier.ApplyOptions(prune, resend, System.getenv(), ApiRequests::size));
+                new ManifestApplier.ApplyOptions(prune, resend, System.getenv()));
         Supplier<List<ObjectNode>> projects = () -> ProjectDeployer.group(reader.composeFiles()).stream()
                 .flatMap(texts -> deploy(texts, reader, maxWait).stream())
                 .toList();

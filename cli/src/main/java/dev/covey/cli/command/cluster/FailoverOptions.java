@@ -60,6 +60,6 @@ public final class FailoverOptions {
     }
 
     private static @Nullable Long millis(@Nullable String time) {
-        return time == null ? null : ApiRequests.parseDuration(time).toMillis();
+        return time == null ? null : ApiRequests.parseMillis(time);
     }
 }

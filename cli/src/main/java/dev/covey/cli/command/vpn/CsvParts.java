@@ -3,17 +3,24 @@ package dev.covey.cli.command.vpn;
 import dev.covey.cli.api.Api;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Cuts a CSV file between its rows into bulk requests, each under the names of the columns. The master reads them. */
 final class CsvParts {
 
+    /** The line with the column of names, which may be below a title. */
+    private static final Pattern HEADER = Pattern.compile("(?im)^(.*[,;\\t])?[\\h\"\\uFEFF]*name[\\h\"]*([,;\\t]|$)");
+
+    private static final int MAX_TITLE_CHARS = 4096;
     private static final int MAX_ROWS = 2000;
     private static final int MAX_CHARS = 400_000;
 
     private CsvParts() {}
 
     static List<Api.BulkRequest> of(String file) {
-        int headerEnd = rowEnd(file, 0);
+        Matcher header = HEADER.matcher(file).region(0, Math.min(file.length(), MAX_TITLE_CHARS));
+        int headerEnd = rowEnd(file, header.find() ? header.start() : 0);
         List<Api.BulkRequest> parts = new ArrayList<>();
         int at = headerEnd;
         int rows = 0;

@@ -3,7 +3,7 @@ package dev.covey.e2e.acceptance.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.lab.LabHost;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.pki.x509.PemCodec;
 import dev.covey.pki.x509.X509Fingerprint;
 import java.security.cert.X509Certificate;

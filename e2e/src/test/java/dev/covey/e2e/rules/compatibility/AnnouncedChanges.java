@@ -2,7 +2,7 @@ package dev.covey.e2e.rules.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.covey.master.cluster.administrators;
 
 import dev.covey.model.FieldChecks;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 
 /**
  * One browser's attempt to log in at the OpenID provider. The state, nonce and PKCE verifier are derived from the

@@ -48,7 +48,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.cluster.access.AdminSpec;
 import dev.covey.model.json.Json;
 import dev.covey.model.net.HostLiterals;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.backups;
 
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

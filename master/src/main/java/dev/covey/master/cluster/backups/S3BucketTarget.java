@@ -1,9 +1,10 @@
 package dev.covey.master.cluster.backups;
 
+import dev.covey.master.cluster.backups.BackupTarget.Stored;
 import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.master.platform.outbound.OutboundRequest;
 import dev.covey.master.platform.outbound.OutboundResponse;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -151,11 +152,9 @@ public record S3BucketTarget(S3Credentials access, String name, String prefix, I
 
     private static String hash(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            DigestInputStream hashed = new DigestInputStream(in, MessageDigest.getInstance("SHA-256"));
+            DigestInputStream hashed = new DigestInputStream(in, Sha256Digests.newDigest());
             hashed.transferTo(OutputStream.nullOutputStream());
             return HexFormat.of().formatHex(hashed.getMessageDigest().digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 

@@ -7,11 +7,11 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.cluster.ConfirmationCode;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.OperationSpec;
 import dev.covey.model.cluster.OperationStatus;
-import dev.covey.pki.Sha256Digests;
 
 /**
  * Submits an operation's confirmation code. A wrong code is also committed and uses up one attempt. The operation's

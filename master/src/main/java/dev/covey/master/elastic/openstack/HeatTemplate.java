@@ -2,8 +2,8 @@ package dev.covey.master.elastic.openstack;
 
 import dev.covey.master.elastic.openstack.DesiredStack.ListenerConfig;
 import dev.covey.master.elastic.openstack.DesiredStack.Server;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Sha256Digests;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;

@@ -2,6 +2,7 @@ package dev.covey.master.elastic.projects;
 
 import dev.covey.model.FieldChecks;
 import dev.covey.model.OmitsAbsentFields;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.AcmeSettings;
 import dev.covey.model.elastic.ProjectDefinition;
@@ -9,7 +10,6 @@ import dev.covey.model.guests.storage.CopiedGrowth;
 import dev.covey.model.guests.storage.ImageBlob;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.blob.BlobStore;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

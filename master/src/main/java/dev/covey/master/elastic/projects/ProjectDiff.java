@@ -23,6 +23,7 @@ import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.WorkerInstanceSpec;
 import dev.covey.model.guests.storage.VolumeSpec;
 import dev.covey.model.json.Json;
+import dev.covey.model.units.ByteSizes;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
@@ -168,8 +169,9 @@ record ProjectDiff(ProjectTarget target, Resources before, ProjectSpec was, Reso
         return fields;
     }
 
+    /** A change must show, so this does not round. */
     private static String size(long bytes) {
-        return bytes % (1L << 30) == 0 ? (bytes >> 30) + " GiB" : (bytes >> 20) + " MiB";
+        return bytes % (1L << 30) == 0 ? ByteSizes.binary(bytes).toString() : (bytes >> 20) + " MiB";
     }
 
     private static String name(Resources resources, Type<?, ?> type, String id) {

@@ -1,11 +1,11 @@
 package dev.covey.master.guests.backups;
 
 import dev.covey.model.Resource;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.ImageBlob;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.BackupOwners;

@@ -15,7 +15,7 @@ import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.ImageChecksum;
 import dev.covey.model.guests.storage.ImageLayoutDetector;
 import dev.covey.model.guests.storage.ImageSpec;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.runtime.time.Clock;

@@ -5,7 +5,7 @@ import dev.covey.model.guests.storage.ImageReference;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.guests.storage.PulledImage;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -26,7 +26,7 @@ import dev.covey.model.guests.storage.ImageBlob;
 import dev.covey.model.guests.storage.ImageReference;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;

@@ -4,7 +4,7 @@ import dev.covey.master.platform.outbound.OutboundResponse;
 import dev.covey.model.guests.storage.ImageBlob;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.blob.DiskReserve;
 import java.io.ByteArrayInputStream;

@@ -3,7 +3,7 @@ package dev.covey.master.platform.api;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,10 +1,10 @@
 package dev.covey.master.platform.auth;
 
 import dev.covey.model.Resource;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dev.covey.master.platform.auth;
 
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.cluster.access.AccessRole;
-import dev.covey.pki.Sha256Digests;
 import java.net.InetAddress;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.covey.master.platform.auth;
 
 import dev.covey.master.platform.http.ApiRequest;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.pki.token.BearerTokens;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package dev.covey.master.platform.http;
 
+import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,7 @@ public record RequestTarget(String path, String rawQuery, List<String> segments,
 
     private static final int MAX_LENGTH = 8192;
     private static final int MAX_PARAMETERS = 32;
+    private static final Pattern ENCODED = Pattern.compile("(?:[!-~&&[^%]]++|%\\p{XDigit}{2})*+");
     private static final Pattern FOLDER = Pattern.compile("/[a-z]+/");
 
     /** Copies the collections. */
@@ -99,26 +101,17 @@ public record RequestTarget(String path, String rawQuery, List<String> segments,
         return parameters;
     }
 
-    /** Percent-decoding into well-formed UTF-8 without control characters. */
     private static String decode(String raw, boolean plusIsBlank) {
-        ByteBuffer bytes = ByteBuffer.allocate(raw.length());
-        for (int i = 0; i < raw.length(); i++) {
-            char c = raw.charAt(i);
-            if (c == '%') {
-                bytes.put((byte) (digit(raw, i + 1) << 4 | digit(raw, i + 2)));
-                i += 2;
-            } else if (c > ' ' && c < 0x7f) {
-                bytes.put((byte) (c == '+' && plusIsBlank ? ' ' : c));
-            } else {
-                throw bad("The path is not percent-encoded UTF-8.");
-            }
+        if (!ENCODED.matcher(raw).matches()) {
+            throw bad("The path is not percent-encoded UTF-8.");
         }
-        return text(bytes.flip());
-    }
-
-    private static String text(ByteBuffer bytes) {
+        byte[] bytes = URLDecoder.decode(plusIsBlank ? raw : raw.replace("+", "%2B"), StandardCharsets.ISO_8859_1)
+                .getBytes(StandardCharsets.ISO_8859_1);
         try {
-            String text = StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
+            String text = StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
             if (text.chars().anyMatch(Character::isISOControl)) {
                 throw bad("The path contains control characters.");
             }
@@ -126,14 +119,6 @@ public record RequestTarget(String path, String rawQuery, List<String> segments,
         } catch (CharacterCodingException e) {
             throw bad("The path is not percent-encoded UTF-8.");
         }
-    }
-
-    private static int digit(String raw, int at) {
-        int digit = at < raw.length() ? Character.digit(raw.charAt(at), 16) : -1;
-        if (digit < 0) {
-            throw bad("'%' must be followed by two hexadecimal digits.");
-        }
-        return digit;
     }
 
     private static RuntimeException bad(String message) {

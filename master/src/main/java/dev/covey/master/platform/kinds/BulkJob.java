@@ -6,6 +6,7 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.cluster.OperationSpec;
 import dev.covey.runtime.store.StoreRow;
@@ -136,7 +137,11 @@ public final class BulkJob implements OperationJob {
         Set<String> names = new HashSet<>();
         for (StoreRow row : BulkQueue.waiting(context.resources().view(), context.operation(), Integer.MAX_VALUE)) {
             for (BulkRequest.Item item : queue.read(row).items()) {
-                FieldChecks.require(names.add(item.name()), "csv", "repeats a name in row " + (names.size() + 2) + ".");
+                FieldChecks.require(
+                        names.add(item.name()),
+                        "csv",
+                        "has the name '%s' twice."
+                                .formatted(DisplayNames.abbreviated(item.name(), DisplayNames.MAX_LENGTH)));
             }
         }
     }

@@ -1,9 +1,13 @@
 package dev.covey.master.platform.kinds;
 
-import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
+import dev.covey.model.units.DateText;
+import dev.covey.model.units.NumberText;
+import dev.covey.model.units.UnreadableValueException;
 import dev.covey.runtime.resource.Resources;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -95,38 +99,17 @@ record SettingsTable(List<SettingField> settings, List<String> keptIfEmpty, List
     /**
      * Reads a file into items whose bodies hold the cells as text, or refuses all of it.
      *
-     * @param rowsBefore the rows that a part of a file lacks after the names of the columns, for messages
+     * @param rowsBefore see {@link CsvSheet#read}
      */
     List<BulkRequest.Item> read(String file, int rowsBefore) {
-        String text = file.replaceFirst("^\uFEFF", "");
-        // Spreadsheets write semicolons where the decimal mark is a comma.
-        char separator = text.lines().limit(1).anyMatch(line -> line.contains(";")) ? ';' : ',';
-        List<List<String>> rows = CsvText.read(text, separator, BulkRequest.MAX_ITEMS + 2, rowsBefore);
-        FieldChecks.require(
-                !rows.isEmpty() && rows.getFirst().contains(NAME),
-                "csv",
-                "must start with a row of column names that includes 'name'.");
-        FieldChecks.require(
-                rows.size() <= BulkRequest.MAX_ITEMS + 1, "csv", "can have at most 10,000 rows. Send it in parts.");
-        List<String> header = rows.getFirst();
-        for (String column : header) {
-            if (!columns().contains(column)) {
-                throw HttpErrors.unknownName("column", column, columns());
-            }
-            FieldChecks.require(
-                    header.indexOf(column) == header.lastIndexOf(column),
-                    "csv",
-                    "has the column '%s' twice.".formatted(column));
-        }
         Map<String, BulkRequest.Item> items = new LinkedHashMap<>();
-        for (List<String> row : rows.subList(1, rows.size())) {
+        for (CsvSheet.SheetRow row : CsvSheet.read(file, columns(), rowsBefore)) {
             ObjectNode cells = Json.object();
-            for (int i = 0; i < header.size(); i++) {
-                cells.put(header.get(i), row.get(i));
-            }
-            String name = DisplayNames.normalized(cells.remove(NAME).asString().strip());
-            FieldChecks.require(
-                    !items.containsKey(name), "csv", "repeats a name in row " + (rowsBefore + items.size() + 2) + ".");
+            row.cells().forEach(cells::put);
+            String name =
+                    DisplayNames.normalized(CsvSheet.stripped(cells.remove(NAME).asString()));
+            FieldChecks.require(!name.isEmpty(), "csv", "has no name in row " + row.number() + ".");
+            FieldChecks.require(!items.containsKey(name), "csv", "repeats a name in row " + row.number() + ".");
             items.put(name, new BulkRequest.Item(name, Optional.empty(), Optional.of(cells.without(shown))));
         }
         return List.copyOf(items.values());
@@ -140,8 +123,11 @@ record SettingsTable(List<SettingField> settings, List<String> keptIfEmpty, List
     ObjectNode request(ObjectNode cells, JsonNode view, Resources resources) {
         ObjectNode request = Json.object();
         cells.forEachEntry((column, cell) -> {
-            String text = cell.asString();
-            if (!text.equals(cell(view, column, resources)) && !(text.isEmpty() && keptIfEmpty.contains(column))) {
+            String text = CsvSheet.stripped(cell.asString());
+            String present = cell(view, column, resources);
+            if (!text.equals(present)
+                    && !cell.asString().equals(present)
+                    && !(text.isEmpty() && keptIfEmpty.contains(column))) {
                 request.set(
                         column,
                         field(column)
@@ -153,28 +139,33 @@ record SettingsTable(List<SettingField> settings, List<String> keptIfEmpty, List
         return request;
     }
 
-    /** What has not the field's type stays text, so that the write refuses it and names the field. */
+    /** A flag that is none stays text, so that the write refuses it and names the field. */
     private static JsonNode value(RecordComponent field, String text) {
         ObjectNode nodes = Json.object();
         if (text.isEmpty()) {
             return nodes.nullNode();
         }
-        return switch (typeName(field)) {
-            case "List" ->
-                nodes.arrayNode()
-                        .addAll(items(text.equals(NO_ITEMS) ? "" : text)
-                                .map(nodes::stringNode)
-                                .toList());
-            case "boolean", "Boolean" ->
-                text.matches("(?i)true|false") ? nodes.booleanNode(Boolean.parseBoolean(text)) : nodes.stringNode(text);
-            case "int", "Integer", "long", "Long" ->
-                text.matches("[0-9]{1,18}") ? nodes.numberNode(Long.parseLong(text)) : nodes.stringNode(text);
-            case "Instant" ->
-                text.equalsIgnoreCase("never")
-                        ? nodes.nullNode()
-                        : nodes.stringNode(text.contains("T") ? text : text + "T00:00:00Z");
-            default -> nodes.stringNode(text);
-        };
+        try {
+            return switch (typeName(field)) {
+                case "List" ->
+                    nodes.arrayNode()
+                            .addAll(items(text.equals(NO_ITEMS) ? "" : text)
+                                    .map(nodes::stringNode)
+                                    .toList());
+                case "boolean", "Boolean" ->
+                    text.matches("(?i)true|yes|1|false|no|0")
+                            ? nodes.booleanNode(text.matches("(?i)true|yes|1"))
+                            : nodes.stringNode(text);
+                case "int", "Integer", "long", "Long" -> nodes.numberNode(NumberText.field(field.getName(), text));
+                case "Instant" ->
+                    text.equalsIgnoreCase("never")
+                            ? nodes.nullNode()
+                            : nodes.stringNode(DateText.parse(text).toString());
+                default -> nodes.stringNode(text);
+            };
+        } catch (UnreadableValueException e) {
+            throw new ProblemException(new Problem.Invalid(field.getName(), e.reason()));
+        }
     }
 
     private static JsonNode labels(String text, JsonNode before) {
@@ -188,8 +179,9 @@ record SettingsTable(List<SettingField> settings, List<String> keptIfEmpty, List
     }
 
     private static Stream<String> items(String cell) {
-        return CsvText.read(cell, ',', BulkRequest.MAX_ITEMS, 0).stream()
+        return CsvText.read(cell, ',', BulkRequest.MAX_ITEMS).stream()
                 .flatMap(List::stream)
-                .map(String::strip);
+                .map(CsvSheet::stripped)
+                .filter(item -> !item.isEmpty());
     }
 }

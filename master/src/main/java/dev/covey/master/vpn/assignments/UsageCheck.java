@@ -3,10 +3,10 @@ package dev.covey.master.vpn.assignments;
 import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.EventLimiter;
-import dev.covey.master.vpn.subscription.profile.AmountFormatter;
 import dev.covey.model.PluralForms;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.EventSpec.Severity;
+import dev.covey.model.units.ByteSizes;
 import dev.covey.wire.v1.UsageBatch;
 import dev.covey.wire.v1.UserBytes;
 import java.time.Duration;
@@ -157,7 +157,7 @@ final class UsageCheck {
                         + " Somebody else may control that machine.")
                 .formatted(
                         context.member(node).map(Resource::name).orElse(node),
-                        AmountFormatter.bytes(
+                        ByteSizes.decimal(
                                 rejected.stream().mapToLong(NodeLedger::total).sum()),
                         PluralForms.count(rejected.size(), "user"));
         alarms.write(DispatchContext.nodeEvent(Severity.ALARM, "usage_implausible", node, text));

@@ -3,7 +3,7 @@ package dev.covey.master.vpn.devices;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

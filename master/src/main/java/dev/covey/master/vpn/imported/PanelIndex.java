@@ -2,12 +2,12 @@ package dev.covey.master.vpn.imported;
 
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.model.Resource;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.PanelSpec;
 import dev.covey.model.vpn.UserSpec;
 import dev.covey.model.vpn.UserStatus;
 import dev.covey.model.vpn.VpnKinds;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;

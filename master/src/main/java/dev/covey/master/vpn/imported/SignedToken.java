@@ -1,9 +1,9 @@
 package dev.covey.master.vpn.imported;
 
 import dev.covey.model.ProblemException;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.json.Json;
 import dev.covey.model.vpn.PanelSpec;
-import dev.covey.pki.Sha256Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.DateTimeException;

@@ -2,8 +2,8 @@ package dev.covey.master.vpn.inbounds;
 
 import dev.covey.master.platform.http.RequestBinder;
 import dev.covey.model.Resource;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.vpn.ProtocolStack;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;

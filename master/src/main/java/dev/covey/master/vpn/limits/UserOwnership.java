@@ -14,6 +14,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.access.AdminSpec;
 import dev.covey.model.cluster.access.ResellerQuota;
+import dev.covey.model.units.ByteSizes;
 import dev.covey.model.vpn.PlanSpec;
 import dev.covey.model.vpn.UserAllowance;
 import dev.covey.model.vpn.UserSettings;
@@ -23,7 +24,6 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.PendingChanges;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -151,10 +151,8 @@ public final class UserOwnership {
         }
         long leftBytes = Math.max(0, quota.maxDataBytes() - owned.dataBytes());
         if (quota.maxDataBytes() > 0 && moreBytes > leftBytes) {
-            throw exceeded(String.format(
-                    Locale.ROOT,
-                    "Your data quota has only %.1f GB left. Lower a limit, or ask an administrator.",
-                    leftBytes / 1e9));
+            throw exceeded("Your data quota has only %s left. Lower a limit, or ask an administrator."
+                    .formatted(ByteSizes.decimal(leftBytes)));
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.covey.master.vpn.probes;
 
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.wire.v1.ProbeOutcome;
 import dev.covey.wire.v1.ProbeReport;
 import dev.covey.wire.v1.ProbeRequest;

@@ -1,7 +1,7 @@
 package dev.covey.master.vpn.split;
 
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.StoredAt;
-import dev.covey.pki.Sha256Digests;
 
 /**
  * Domains and networks in the notation of {@code SplitEntries}. Each part is one text with spaces between its entries,

@@ -2,10 +2,10 @@ package dev.covey.master.vpn.subscription;
 
 import dev.covey.master.platform.auth.SecretIndex;
 import dev.covey.model.Resource;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.vpn.UserSpec;
 import dev.covey.model.vpn.UserStatus;
 import dev.covey.model.vpn.VpnKinds;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.resource.Resources;
 import java.util.Optional;

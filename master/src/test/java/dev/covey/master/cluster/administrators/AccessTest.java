@@ -8,7 +8,7 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.MasterApi;
 import dev.covey.master.wiring.TestApiClient;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

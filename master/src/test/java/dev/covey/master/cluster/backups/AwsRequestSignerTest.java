@@ -2,7 +2,7 @@ package dev.covey.master.cluster.backups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import java.net.URI;
 import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;

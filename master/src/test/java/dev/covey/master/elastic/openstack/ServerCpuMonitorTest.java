@@ -2,8 +2,8 @@ package dev.covey.master.elastic.openstack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.guests.LaunchSettings;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.time.FakeClock;
 import java.nio.file.Files;
 import java.nio.file.Path;

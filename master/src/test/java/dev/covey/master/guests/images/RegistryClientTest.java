@@ -11,7 +11,7 @@ import dev.covey.model.guests.storage.ImageReference;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.guests.storage.PulledImage;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.runtime.blob.BlobStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

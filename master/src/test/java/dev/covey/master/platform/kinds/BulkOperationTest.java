@@ -185,7 +185,7 @@ final class BulkOperationTest {
         run(_ -> {});
 
         assertThat(results(lost).at("/operation/result").asString()).contains("never arrived");
-        assertThat(results(repeating).at("/operation/result").asString()).contains("repeats a name in row 5");
+        assertThat(results(repeating).at("/operation/result").asString()).contains("has the name 'u002' twice");
         assertThat(root.post(BULK, json(part.formatted(csv(3, 5), "'operation':'" + lost + "'")))
                         .code())
                 .isEqualTo("ended");

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** CSV, and the bulk actions that add to what users have. */
@@ -103,13 +105,57 @@ final class UserTableTest {
     @Test
     void aSpreadsheetsFileChangesOnlyItsColumnsAndABadRowOnlyItself() {
         load("name,note,dataLimitBytes\nanna,kept,5", "");
-        String file = "\uFEFFname;enabled;dataLimitBytes\r\nanna;FALSE;\r\nben;;5E+10\r\ncleo;;7\r\n";
+        String file = "\uFEFFname;enabled;dataLimitBytes\r\nanna;FALSE;\r\nben;;1,000 GB\r\ncleo;;7\r\n";
         assertThat(load(file, "?plan=true").at("/items/0/fields").findValuesAsString("field"))
                 .contains("enabled")
                 .doesNotContain("dataLimitBytes");
         assertThat(field("anna", "enabled")).isEqualTo("true");
         assertThat(load(file, "").findValuesAsString("outcome")).containsExactly("changed", "refused", "changed");
         assertThat(export()).contains("anna,false,5,,,kept", "cleo,true,7");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Name\tData limit bytes\tEXPIRES_AT\tEnabled\nanna\t50 GB\t2040-01-31 10:00\tno\n",
+                "sep=;\r\nCustomers, January;;;\r\n;;;\r\n;name;dataLimitBytes;;expiresAt;enabled;\r\n;;;;;;\r\n;anna;5,0E+10;;31.01.2040 10:00;FALSE;\r\n\r\n",
+                "\"name\", \"dataLimitBytes\", expiresAt, enabled\r"
+                        + " anna\u00a0, \"50,000,000,000\",2040/01/31 10:00:00, 0,\r"
+            })
+    void aFileAsASpreadsheetSavesItGivesWhatACleanOneGives(String file) {
+        load("name,dataLimitBytes,expiresAt,enabled\nanna,50000000000,2040-01-31T10:00:00Z,false", "");
+        String clean = export();
+        toAll("delete", Map.of(), "");
+
+        assertThat(load(file, "").path("changed").asInt()).isEqualTo(1);
+
+        assertThat(export()).isEqualTo(clean);
+    }
+
+    @Test
+    void whatIsAmbiguousIsNamed() {
+        assertThat(load("Users\nname,dataLimitBytes\nanna,5\n\nTotal,5", "")
+                        .path("detail")
+                        .asString())
+                .startsWith("Row 5, 'Total', looks like a sum.");
+        assertThat(load("name,expiresAt,telegramId\nanna,01/02/2040,\nben,,1.23457E+11", "")
+                        .findValuesAsString("detail"))
+                .satisfiesExactly(
+                        why -> assertThat(why).contains("expiresAt", "the day or the month first"),
+                        why -> assertThat(why).contains("telegramId", "lost its last digits"));
+    }
+
+    @Test
+    void noFormulaBeginsWhereAReaderWithAnotherSeparatorSeesACell() {
+        String note = "a;=1+1\t\"@x\n- b;'=c";
+        root.post(USERS, Json.text(Map.of("name", "Total", "note", note)));
+        String file = export();
+        toAll("delete", Map.of(), "");
+
+        load(file, "");
+
+        assertThat(file.split("[;\t\n]")).noneMatch(cell -> cell.matches("(?s)[\" ]*[=+@-].*"));
+        assertThat(field("Total", "note")).isEqualTo(note);
     }
 
     @Test

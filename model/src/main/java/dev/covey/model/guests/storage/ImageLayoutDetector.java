@@ -2,20 +2,18 @@ package dev.covey.model.guests.storage;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Set;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarFile;
 
 /** Tells the layout of an image from its content. Blocks on disk I/O. */
 public final class ImageLayoutDetector {
 
     private static final int BLOCK = 512;
-    private static final int SIZE_AT = 124;
-    private static final int SIZE_DIGITS = 12;
-    private static final int NAME_LENGTH = 100;
 
     /** The identifier of the first volume descriptor (ECMA-119, 8.1.2). */
     private static final int ISO_MAGIC_AT = 32_769;
@@ -55,26 +53,13 @@ public final class ImageLayoutDetector {
         throw unknown();
     }
 
-    /** Judges by the entry names (POSIX.1-1988, ustar). */
     private static ImageSpec.Layout tarLayout(Path path) throws IOException {
-        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
-            byte[] header = new byte[BLOCK];
-            for (long at = 0; at + BLOCK <= file.length(); ) {
-                file.seek(at);
-                file.readFully(header);
-                if (header[0] == 0) {
-                    break;
-                }
-                String size = text(header, SIZE_AT, SIZE_DIGITS).strip();
-                if (!isTarHeader(header) || !size.matches("[0-7]+")) {
-                    throw unknown();
-                }
-                if (OF_ARCHIVES.contains(text(header, 0, NAME_LENGTH))) {
-                    return ImageSpec.Layout.ARCHIVE;
-                }
-                at += BLOCK + Math.ceilDiv(Long.parseLong(size, 8), BLOCK) * BLOCK;
-            }
-            return ImageSpec.Layout.ROOT;
+        try (TarFile tar = new TarFile(path)) {
+            return tar.getEntries().stream().map(TarArchiveEntry::getName).anyMatch(OF_ARCHIVES::contains)
+                    ? ImageSpec.Layout.ARCHIVE
+                    : ImageSpec.Layout.ROOT;
+        } catch (IOException e) {
+            throw unknown();
         }
     }
 

@@ -2,8 +2,8 @@ package dev.covey.model.guests.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.covey.model.Sha256Digests;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -27,12 +27,8 @@ public record UploadPosition(long position, String digest) {
 
     /** Returns the position after one more chunk. */
     public UploadPosition after(long offset, byte[] data) {
-        try {
-            MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-            sha256.update((digest + " " + offset + " ").getBytes(UTF_8));
-            return new UploadPosition(offset + data.length, HexFormat.of().formatHex(sha256.digest(data)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        MessageDigest sha256 = Sha256Digests.newDigest();
+        sha256.update((digest + " " + offset + " ").getBytes(UTF_8));
+        return new UploadPosition(offset + data.length, HexFormat.of().formatHex(sha256.digest(data)));
     }
 }

@@ -1,6 +1,6 @@
 package dev.covey.agent.elastic.balancer.haproxy;
 
-import dev.covey.pki.Sha256Digests;
+import dev.covey.model.Sha256Digests;
 import dev.covey.wire.v1.CertificateItem;
 import java.util.List;
 import java.util.Map;

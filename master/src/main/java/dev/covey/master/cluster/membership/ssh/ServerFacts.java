@@ -2,10 +2,10 @@ package dev.covey.master.cluster.membership.ssh;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.units.ByteSizes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The operating system, memory and disk that a server reports before installation.
@@ -97,6 +97,6 @@ record ServerFacts(
     }
 
     private static String size(long mebibytes) {
-        return mebibytes < 1024 ? mebibytes + " MiB" : String.format(Locale.ROOT, "%.1f GiB", mebibytes / 1024.0);
+        return ByteSizes.binary(mebibytes << 20).toString();
     }
 }

@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.subscription.profile;
 
+import dev.covey.model.units.ByteSizes;
 import dev.covey.model.vpn.InboundListing;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +45,6 @@ public record NameVariables(String user, AccountSummary account, Instant now) {
     }
 
     private static String amount(long bytes) {
-        return AmountFormatter.bytes(Math.max(0, bytes));
+        return ByteSizes.decimal(Math.max(0, bytes)).toString();
     }
 }

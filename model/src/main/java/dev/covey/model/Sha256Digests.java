@@ -1,4 +1,4 @@
-package dev.covey.pki;
+package dev.covey.model;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
