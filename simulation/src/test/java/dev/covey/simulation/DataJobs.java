@@ -15,6 +15,7 @@ import dev.covey.master.guests.backups.BackupServices;
 import dev.covey.master.guests.backups.RepositoryJob;
 import dev.covey.master.guests.images.ImagePullJob;
 import dev.covey.master.guests.images.ImageReceiver;
+import dev.covey.master.guests.images.ManifestCache;
 import dev.covey.master.guests.volumes.VolumeAction;
 import dev.covey.master.guests.volumes.VolumeJob;
 import dev.covey.master.platform.command.StoreSealer;
@@ -67,7 +68,7 @@ final class DataJobs implements AutoCloseable {
         BlobStore blobs = SimulatedImages.blobs();
         NodeRequestBroker broker = new SimulatedNodeRequests(world, thread, repository, tasks).broker();
         var deploys = new ProjectDeployJob(
-                new ImagePullJob(new ImageReceiver(broker, steps, blobs), seals::open, clock),
+                new ImagePullJob(new ImageReceiver(broker, steps, blobs), seals::open, new ManifestCache(), clock),
                 new RolloutJob(broker, clock, host.time(), thread::pause),
                 steps,
                 seals);

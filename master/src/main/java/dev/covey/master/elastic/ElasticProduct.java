@@ -71,6 +71,7 @@ import dev.covey.master.guests.backups.BackupServices;
 import dev.covey.master.guests.backups.BackupSubject;
 import dev.covey.master.guests.images.ImagePullJob;
 import dev.covey.master.guests.images.ImageReceiver;
+import dev.covey.master.guests.images.ManifestCache;
 import dev.covey.master.guests.logs.LogSearch;
 import dev.covey.master.guests.secrets.SecretConsumer;
 import dev.covey.master.platform.api.CommandExecutor;
@@ -180,7 +181,10 @@ public record ElasticProduct() implements Product {
                 (resources, id, string, secret) -> join.line(resources, join.text(resources, id, string, secret));
         var rollout = new RolloutJob(jobs.broker(), jobs.clock(), jobs.time(), TaskRunner::pause);
         var pull = new ImagePullJob(
-                new ImageReceiver(jobs.broker(), jobs.steps(), jobs.images()), jobs.seals()::open, jobs.clock());
+                new ImageReceiver(jobs.broker(), jobs.steps(), jobs.images()),
+                jobs.seals()::open,
+                new ManifestCache(),
+                jobs.clock());
         var projects = new ProjectDeployJob(pull, rollout, jobs.steps(), jobs.seals());
         return List.of(
                 projects,

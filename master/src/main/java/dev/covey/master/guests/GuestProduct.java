@@ -30,6 +30,7 @@ import dev.covey.master.guests.images.ImageDownloadJob;
 import dev.covey.master.guests.images.ImageEndpoints;
 import dev.covey.master.guests.images.ImagePullJob;
 import dev.covey.master.guests.images.ImageReceiver;
+import dev.covey.master.guests.images.ManifestCache;
 import dev.covey.master.guests.images.UnreadArchives;
 import dev.covey.master.guests.instances.AutomaticVolumeController;
 import dev.covey.master.guests.instances.FailureHistoryController;
@@ -208,7 +209,7 @@ public record GuestProduct(List<SecretConsumer> secretConsumers, List<BackupSubj
         var images = new ImageReceiver(jobs.broker(), jobs.steps(), jobs.images());
         List<OperationJob> all = new ArrayList<>(List.of(
                 new SnapshotJob(images, TaskRunner::pause),
-                new ImagePullJob(images, jobs.seals()::open, jobs.clock()),
+                new ImagePullJob(images, jobs.seals()::open, new ManifestCache(), jobs.clock()),
                 new ImageDownloadJob(jobs.steps(), jobs.images(), jobs.credentials(), jobs.clock()),
                 new UnreadArchives.ReadJob(jobs.steps(), jobs.images()),
                 new PoolJob(jobs.broker(), jobs.steps()),

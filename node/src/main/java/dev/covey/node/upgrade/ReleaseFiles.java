@@ -4,6 +4,8 @@ import dev.covey.master.platform.outbound.OutboundException;
 import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.master.platform.outbound.OutboundRequest;
 import dev.covey.master.platform.outbound.OutboundResponse;
+import dev.covey.master.platform.outbound.OutboundRetries;
+import dev.covey.master.platform.outbound.ResumedDownload;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Sha256Digests;
 import java.io.ByteArrayOutputStream;
@@ -56,18 +58,26 @@ final class ReleaseFiles {
             copy(Path.of(file), out, maxBytes);
             return;
         }
-        var request = new OutboundRequest("GET", file, OutboundPolicy.ADMINISTRATOR)
-                .followingRedirects()
-                .silentForAtMost(SILENCE);
-        try (OutboundResponse response = request.send(timeout)) {
-            if (response.status() != 200) {
-                throw new IOException(file
-                        + (response.status() == 404 ? " does not exist" : " has the HTTP status " + response.status()));
-            }
-            response.copyTo(out, maxBytes);
+        try (var download = new ResumedDownload(offset -> open(file, offset, timeout))) {
+            download.copyTo(out, maxBytes);
         } catch (OutboundException e) {
             throw new IOException(file + " cannot be read: " + e.getMessage(), e);
         }
+    }
+
+    private static OutboundResponse open(URI file, long offset, Duration timeout) throws IOException {
+        OutboundResponse response =
+                OutboundRetries.send(() -> new OutboundRequest("GET", file, OutboundPolicy.ADMINISTRATOR)
+                        .from(offset)
+                        .followingRedirects()
+                        .silentForAtMost(SILENCE)
+                        .send(timeout));
+        if (!response.hasFile()) {
+            response.close();
+            throw new IOException(file
+                    + (response.status() == 404 ? " does not exist" : " has the HTTP status " + response.status()));
+        }
+        return response;
     }
 
     private static void copy(Path file, OutputStream out, long maxBytes) throws IOException {

@@ -14,6 +14,7 @@ import dev.covey.master.guests.backups.RepositoryJob;
 import dev.covey.master.guests.images.ImageDownloadJob;
 import dev.covey.master.guests.images.ImagePullJob;
 import dev.covey.master.guests.images.ImageReceiver;
+import dev.covey.master.guests.images.ManifestCache;
 import dev.covey.master.guests.instances.tasks.SnapshotJob;
 import dev.covey.master.guests.migration.MigrationJob;
 import dev.covey.master.guests.volumes.PoolJob;
@@ -30,9 +31,9 @@ import dev.covey.master.wiring.AllProducts;
 import dev.covey.master.wiring.FakeRequestWorker;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.elastic.DomainSpec;
 import dev.covey.model.json.Json;
-import dev.covey.model.Sha256Digests;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.ids.SeededIdGenerator;
@@ -95,7 +96,7 @@ final class ServedGuests implements AutoCloseable {
                 broker,
                 commands,
                 new BlobStore(Path.of("target", "images", IdGenerator.secure().id())));
-        var pull = new ImagePullJob(images, ScriptCommandParser.SEALS::open, Clock.system());
+        var pull = new ImagePullJob(images, ScriptCommandParser.SEALS::open, new ManifestCache(), Clock.system());
         var rollout = new RolloutJob(broker, clock, clock, pause);
         List<OperationJob> jobs = new ArrayList<>(List.of(
                 new SnapshotJob(images, pause),

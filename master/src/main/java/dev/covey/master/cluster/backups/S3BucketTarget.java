@@ -4,8 +4,9 @@ import dev.covey.master.cluster.backups.BackupTarget.Stored;
 import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.master.platform.outbound.OutboundRequest;
 import dev.covey.master.platform.outbound.OutboundResponse;
+import dev.covey.master.platform.outbound.OutboundRetries;
+import dev.covey.master.platform.outbound.ResumedDownload;
 import dev.covey.model.Sha256Digests;
-import dev.covey.runtime.task.TaskRunner;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,14 +17,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,10 +43,7 @@ public record S3BucketTarget(S3Credentials access, String name, String prefix, I
     private static final Duration TRANSFER = Duration.ofHours(1);
     private static final Duration SILENCE = Duration.ofMinutes(5);
     private static final int LARGEST_ANSWER = 8 << 20;
-    private static final int MAX_PAGES = 20;
-    private static final Set<Integer> PASSING_ERRORS = Set.of(429, 500, 502, 503, 504);
-    private static final int ATTEMPTS = 6;
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
+    private static final int MAX_PAGES = 1_000;
 
     private static final String NOTHING = Sha256Digests.hex("");
     private static final Pattern CODE = Pattern.compile("<Code>([A-Za-z0-9.]{1,64})</Code>");
@@ -71,7 +66,7 @@ public record S3BucketTarget(S3Credentials access, String name, String prefix, I
                 return all;
             }
         }
-        return all;
+        throw new IOException("the folder has more than %d pages of objects".formatted(MAX_PAGES));
     }
 
     @Override
@@ -85,7 +80,8 @@ public record S3BucketTarget(S3Credentials access, String name, String prefix, I
 
     @Override
     public void get(String object, Path into) throws IOException, InterruptedException {
-        try (OutboundResponse answer = send(() -> request("GET", uri(object), NOTHING), TRANSFER);
+        try (var answer = new ResumedDownload(offset ->
+                        send(() -> request("GET", uri(object), NOTHING).from(offset), TRANSFER));
                 OutputStream out = Files.newOutputStream(into)) {
             answer.copyTo(out, LARGEST);
         }
@@ -102,19 +98,14 @@ public record S3BucketTarget(S3Credentials access, String name, String prefix, I
         }
     }
 
-    /** Returns a successful response. S3 services expect their clients to repeat a request after a server error. */
+    /** Returns a successful response. */
     private static OutboundResponse send(Supplier<OutboundRequest> request, Duration longest) throws IOException {
-        for (int attempt = 1; ; attempt++) {
-            OutboundResponse answer = request.get().send(longest);
-            if (answer.status() / 100 == 2) {
-                return answer;
-            }
-            try (answer) {
-                if (!PASSING_ERRORS.contains(answer.status()) || attempt == ATTEMPTS) {
-                    throw failure(answer);
-                }
-            }
-            TaskRunner.pause(FIRST_PAUSE.multipliedBy(1L << (attempt - 1)));
+        OutboundResponse answer = OutboundRetries.send(() -> request.get().send(longest));
+        if (answer.status() / 100 == 2) {
+            return answer;
+        }
+        try (answer) {
+            throw failure(answer);
         }
     }
 

@@ -9,13 +9,15 @@ import dev.covey.master.platform.outbound.OutboundException;
 import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.master.platform.outbound.OutboundRequest;
 import dev.covey.master.platform.outbound.OutboundResponse;
+import dev.covey.master.platform.outbound.OutboundRetries;
+import dev.covey.master.platform.outbound.ResumedDownload;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.guests.GuestKinds;
 import dev.covey.model.guests.storage.ImageChecksum;
 import dev.covey.model.guests.storage.ImageLayoutDetector;
 import dev.covey.model.guests.storage.ImageSpec;
-import dev.covey.model.Sha256Digests;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.runtime.time.Clock;
@@ -32,8 +34,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Downloads an image to the active master. The image exists only once its checksum has matched. An interrupted download
- * starts again from the beginning.
+ * Downloads an image to the active master. The image exists only once its checksum has matched. A download goes on
+ * after a broken connection, and starts again after a change of master.
  *
  * @param secrets holds the URLs that have a query
  */
@@ -99,18 +101,13 @@ public record ImageDownloadJob(JobCommandRunner steps, BlobStore images, Pending
     private ImageSpec fetch(JobContext context, ImageUrl url, Path file) throws InterruptedException, IOException {
         var asked = context.parameters(StartImageDownload.Parameters.class);
         ImageChecksum checksum = ImageChecksum.parse(asked.checksum());
-        // Redirects may lead from https to http, because the checksum vouches for the content.
-        var request = new OutboundRequest("GET", url.uri(), OutboundPolicy.of(asked.role(), context.resources()))
-                .followingRedirects()
-                .silentForAtMost(MAX_SILENCE);
+        OutboundPolicy policy = OutboundPolicy.of(asked.role(), context.resources());
         MessageDigest published = checksum.newDigest();
         MessageDigest own = Sha256Digests.newDigest();
-        try (OutboundResponse download = request.send(MAX_DURATION);
+        try (var download = new ResumedDownload(offset -> open(url, policy, offset));
                 FileOutputStream out = new FileOutputStream(file.toFile())) {
             OutputStream digested = new DigestOutputStream(new DigestOutputStream(out, own), published);
-            if (download.status() != 200) {
-                throw failed(url, "it answered with status " + download.status());
-            }
+
             copy(context, url, download, digested, file);
         } catch (OutboundException e) {
             throw failed(url, String.valueOf(e.getMessage()));
@@ -125,7 +122,21 @@ public record ImageDownloadJob(JobCommandRunner steps, BlobStore images, Pending
         return new ImageSpec(HexFormat.of().formatHex(own.digest()), Files.size(file), layout, false);
     }
 
-    private void copy(JobContext context, ImageUrl url, OutboundResponse download, OutputStream out, Path file)
+    /** Redirects may lead from https to http, because the checksum vouches for the content. */
+    private static OutboundResponse open(ImageUrl url, OutboundPolicy policy, long offset) throws IOException {
+        OutboundResponse response = OutboundRetries.send(() -> new OutboundRequest("GET", url.uri(), policy)
+                .from(offset)
+                .followingRedirects()
+                .silentForAtMost(MAX_SILENCE)
+                .send(MAX_DURATION));
+        if (!response.hasFile()) {
+            response.close();
+            throw failed(url, "it answered with status " + response.status());
+        }
+        return response;
+    }
+
+    private void copy(JobContext context, ImageUrl url, ResumedDownload download, OutputStream out, Path file)
             throws InterruptedException, IOException {
         byte[] buffer = new byte[BUFFER_BYTES];
         long announced = download.announcedBytes();

@@ -1,17 +1,20 @@
 package dev.covey.master.guests.images;
 
+import dev.covey.model.DisplayNames;
+import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.guests.storage.ImageReference;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.guests.storage.PulledImage;
 import dev.covey.model.json.Json;
-import dev.covey.model.Sha256Digests;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
@@ -57,7 +60,9 @@ record ImageManifest(String configuration, List<Layer> layers) {
         }
         byte[] configuration =
                 verified(source, "blobs/", manifest.at("/config/digest").stringValue(""));
-        JsonNode contents = json(configuration).at("/rootfs/diff_ids");
+        JsonNode settings = json(configuration);
+        requireRunsOn(architecture, settings.path("architecture").stringValue(architecture), reference);
+        JsonNode contents = settings.at("/rootfs/diff_ids");
         if (contents.size() != manifest.path("layers").size() || contents.size() > PulledImage.MAX_LAYERS) {
             throw new IOException("its layers are too many, or do not match its configuration");
         }
@@ -69,6 +74,20 @@ record ImageManifest(String configuration, List<Layer> layers) {
                     layer.path("mediaType").stringValue("")));
         }
         return new ImageManifest(new String(configuration, StandardCharsets.UTF_8), layers);
+    }
+
+    /** A 64-bit processor also runs the programs of its 32-bit predecessor. */
+    private static void requireRunsOn(String worker, String image, ImageReference reference) {
+        if (!image.equals(worker) && !Set.of("amd64 386", "arm64 arm").contains(worker + " " + image)) {
+            throw new ProblemException(new Problem.Failed(
+                    "image_pull",
+                    "%s is built for %s, and the worker has %s. Build it for that (--platform linux/%s)."
+                            .formatted(
+                                    reference.text(),
+                                    DisplayNames.prefix(image.replaceAll("\\W", ""), 20),
+                                    worker,
+                                    worker)));
+        }
     }
 
     /** Returns a source that has these documents, as a worker has sent them. */

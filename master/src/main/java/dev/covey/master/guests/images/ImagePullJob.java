@@ -16,6 +16,7 @@ import dev.covey.model.NoStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.cluster.CoreKinds;
 import dev.covey.model.cluster.nodes.NodeSpec;
 import dev.covey.model.cluster.nodes.NodeStatus;
@@ -26,7 +27,6 @@ import dev.covey.model.guests.storage.ImageBlob;
 import dev.covey.model.guests.storage.ImageReference;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.json.Json;
-import dev.covey.model.Sha256Digests;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -51,7 +51,8 @@ import org.slf4j.LoggerFactory;
  * Pulls an image from a registry once, so that all workers run the same copy. The active master does it itself if it
  * can. Otherwise a worker's engine does, and that worker is either trusted or its result is verified (decision 117).
  */
-public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer, Clock clock) implements OperationJob {
+public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer, ManifestCache manifests, Clock clock)
+        implements OperationJob {
 
     private static final Logger LOG = LoggerFactory.getLogger(ImagePullJob.class);
     private static final String PULL = "Pull the image from the registry";
@@ -146,7 +147,8 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer, Cloc
                     asked.login().isEmpty()
                             ? Optional.empty()
                             : Optional.of(login.getUser() + ":" + login.getPassword()),
-                    OutboundPolicy.of(asked.role(), context.resources()));
+                    OutboundPolicy.of(asked.role(), context.resources()),
+                    manifests);
             manifest = ImageManifest.resolve(reference, architecture.get(), registry::document);
             if (!RegistryDownload.canUnpack(manifest)) {
                 throw new IOException("its layers have another compression than gzip");

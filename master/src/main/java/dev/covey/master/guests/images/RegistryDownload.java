@@ -1,10 +1,9 @@
 package dev.covey.master.guests.images;
 
-import dev.covey.master.platform.outbound.OutboundResponse;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.guests.storage.ImageBlob;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.json.Json;
-import dev.covey.model.Sha256Digests;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.blob.DiskReserve;
 import java.io.ByteArrayInputStream;
@@ -62,12 +61,9 @@ final class RegistryDownload implements Closeable {
         List<ImageBlob> layers = new ArrayList<>();
         for (ImageManifest.Layer layer : manifest.layers()) {
             if (find(layer.contentDigest()).isEmpty()) {
-                try (OutboundResponse response = registry.layer(layer.digest())) {
+                try (InputStream body = registry.layer(layer.digest())) {
                     boolean plain = layer.digest().equals(layer.contentDigest());
-                    stage(
-                            layer.contentDigest(),
-                            plain ? response.body() : new GZIPInputStream(response.body(), BUFFER_BYTES),
-                            cancellation);
+                    stage(layer.contentDigest(), plain ? body : new GZIPInputStream(body, BUFFER_BYTES), cancellation);
                 }
             }
             layers.add(new ImageBlob(

@@ -67,6 +67,11 @@ public final class OutboundRequest {
         return this;
     }
 
+    /** Asks for a file from this byte on; see {@link ResumedDownload}. */
+    public OutboundRequest from(long offset) {
+        return offset == 0 ? this : header("Range", "bytes=%d-".formatted(offset));
+    }
+
     /** Sets the body. */
     public OutboundRequest body(byte[] content) {
         request.setEntity(new ByteArrayEntity(content, null));

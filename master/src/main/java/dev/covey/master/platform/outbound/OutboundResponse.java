@@ -33,6 +33,11 @@ public final class OutboundResponse implements AutoCloseable {
         return response.getCode();
     }
 
+    /** Returns whether the body is the file that was asked for, or the rest of it. */
+    public boolean hasFile() {
+        return status() == 200 || status() == 206;
+    }
+
     /** Returns the first value of a header. */
     public Optional<String> header(String name) {
         return Optional.ofNullable(response.getFirstHeader(name)).map(Header::getValue);
@@ -44,14 +49,13 @@ public final class OutboundResponse implements AutoCloseable {
         return body == null ? 0 : body.getContentLength();
     }
 
-    /** Reads the next piece of the body and returns its length; negative at the end. A body that is cut off fails. */
-    public int read(byte[] buffer) throws OutboundException {
-        try {
-            HttpEntity body = response.getEntity();
-            return body == null ? -1 : body.getContent().read(buffer);
-        } catch (IOException e) {
-            throw describe(e, deadline);
-        }
+    /** Returns whether the request has used up its time. */
+    boolean isOverdue() {
+        return deadline.hasPassed();
+    }
+
+    OutboundException describe(IOException failure) {
+        return describe(failure, deadline);
     }
 
     /** Returns the body as a stream, which ends with this response. */
@@ -60,11 +64,10 @@ public final class OutboundResponse implements AutoCloseable {
         return body == null ? InputStream.nullInputStream() : body.getContent();
     }
 
-    /** Copies the body, and fails if it has more than so many bytes. */
-    public void copyTo(OutputStream out, long maxBytes) throws IOException {
+    static void copy(InputStream body, OutputStream out, long maxBytes) throws IOException {
         byte[] buffer = new byte[64 << 10];
         long total = 0;
-        for (int count = read(buffer); count >= 0; count = read(buffer)) {
+        for (int count = body.read(buffer); count >= 0; count = body.read(buffer)) {
             total += count;
             if (total > maxBytes) {
                 throw new OutboundException("its answer is larger than %d KiB".formatted(maxBytes >> 10));
@@ -77,9 +80,9 @@ public final class OutboundResponse implements AutoCloseable {
     public byte[] bytes(int maxBytes) throws OutboundException {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         try {
-            copyTo(content, maxBytes);
+            copy(body(), content, maxBytes);
         } catch (IOException e) {
-            throw OutboundException.of(e);
+            throw describe(e);
         }
         return content.toByteArray();
     }

@@ -6,12 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.covey.master.platform.outbound.OutboundPolicy;
+import dev.covey.master.platform.outbound.UnsteadyServer;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.guests.storage.ImageBlob;
 import dev.covey.model.guests.storage.ImageReference;
 import dev.covey.model.guests.storage.ImageSpec;
 import dev.covey.model.guests.storage.PulledImage;
 import dev.covey.model.json.Json;
-import dev.covey.model.Sha256Digests;
 import dev.covey.runtime.blob.BlobStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -37,6 +39,9 @@ final class RegistryClientTest {
     private static final String LAYER = "a tar file";
 
     private final Map<String, byte[]> files = new ConcurrentHashMap<>();
+    private final Map<String, UnsteadyServer> unsteady = new ConcurrentHashMap<>();
+    private final ManifestCache manifests = new ManifestCache();
+    private final AtomicInteger countedPulls = new AtomicInteger();
     private final HttpServer server;
     private final String configuration =
             Json.text(Map.of("rootfs", Map.of("diff_ids", List.of("sha256:" + Sha256Digests.hex(LAYER)))));
@@ -97,7 +102,16 @@ final class RegistryClientTest {
             } else if (path.contains("/blobs/")) {
                 exchange.getResponseHeaders().set("Location", other + "/storage/" + name);
                 exchange.sendResponseHeaders(307, -1);
+            } else if (exchange.getRequestMethod().equals("HEAD")) {
+                exchange.getResponseHeaders()
+                        .set(
+                                "Docker-Content-Digest",
+                                "sha256:" + Sha256Digests.hex(files.getOrDefault(name, new byte[0])));
+                exchange.sendResponseHeaders(200, -1);
+            } else if (unsteady.containsKey(name)) {
+                unsteady.get(name).answer(exchange);
             } else {
+                countedPulls.addAndGet(path.contains("/manifests/") ? 1 : 0);
                 exchange.sendResponseHeaders(200, 0);
                 exchange.getResponseBody().write(files.getOrDefault(name, Json.utf8("{\"token\":\"T\"}")));
             }
@@ -107,7 +121,7 @@ final class RegistryClientTest {
     private List<ImageBlob> pull(String version, String login, Path directory)
             throws IOException, InterruptedException {
         var reference = new ImageReference("localhost:" + server.getAddress().getPort() + "/shop" + version);
-        var registry = new RegistryClient(reference, Optional.of(login), OutboundPolicy.ADMINISTRATOR);
+        var registry = new RegistryClient(reference, Optional.of(login), OutboundPolicy.ADMINISTRATOR, manifests);
         try (var download = new RegistryDownload(new BlobStore(directory), "pull-")) {
             List<ImageBlob> layers =
                     download.fetch(ImageManifest.resolve(reference, "arm64", registry::document), registry, () -> {});
@@ -124,6 +138,48 @@ final class RegistryClientTest {
                     .containsExactly(new ImageBlob(Sha256Digests.hex(LAYER), LAYER.length()));
         }
         assertThat(directory.toFile().list()).containsOnly(Sha256Digests.hex(LAYER), Sha256Digests.hex(configuration));
+    }
+
+    @Test
+    void anUnchangedTagCountsAsNoPullButStillNeedsTheLogin(@TempDir Path directory) throws Exception {
+        pull("", "ci:secret", directory);
+        int first = countedPulls.get();
+
+        pull("", "ci:secret", directory);
+
+        assertThat(countedPulls).hasValue(first);
+        assertThatThrownBy(() -> pull("", "ci:wrong", directory)).hasMessageContaining("refuses the login");
+        files.put("latest", Json.utf8(manifest + " "));
+        pull("", "ci:secret", directory);
+        assertThat(countedPulls).as("the tag has moved").hasValue(first + 1);
+    }
+
+    @Test
+    void aLayerSurvivesABusyStorageAndACut(@TempDir Path directory) throws Exception {
+        unsteady.put(
+                layerDigest,
+                new UnsteadyServer(gzip(LAYER)).refusing(503, "", "").cuttingAfter(15));
+
+        assertThat(pull("", "ci:secret", directory))
+                .containsExactly(new ImageBlob(Sha256Digests.hex(LAYER), LAYER.length()));
+    }
+
+    @Test
+    void aLimitIsReportedInTheRegistrysWords(@TempDir Path directory) {
+        String body = Json.text(Map.of("errors", List.of(Map.of("message", "100 pulls are used up"))));
+        unsteady.put("latest", new UnsteadyServer(new byte[0]).refusing(429, "21600", body));
+
+        assertThatThrownBy(() -> pull("", "ci:secret", directory))
+                .hasMessageContainingAll("use a login", "100 pulls are used up");
+    }
+
+    @Test
+    void anImageForAnotherProcessorIsRefusedAlsoWithoutAnIndex(@TempDir Path directory) {
+        String settings = put(Json.bytes(Map.of("architecture", "amd64")));
+        files.put("latest", Json.bytes(Map.of("config", Map.of("digest", settings))));
+
+        assertThatThrownBy(() -> pull("", "ci:secret", directory))
+                .hasMessageContaining("built for amd64, and the worker has arm64");
     }
 
     @Test
