@@ -63,7 +63,7 @@ export function AcmeForm(props: {
   const reason = useWriteReason();
   const name = form.values.name.toLowerCase();
   const nameAndSend: typeof send = async (body, requestId) => {
-    if (body && naming && name !== naming.node.publicAddress) {
+    if (body && naming && name !== "" && name !== naming.node.publicAddress) {
       await call(apiPath("nodes/{node}", naming.node.id), {
         method: "PATCH",
         body: { publicAddress: name },
@@ -71,7 +71,8 @@ export function AcmeForm(props: {
     }
     return send(body, requestId);
   };
-  const unnamed = naming && !isDnsName(name) ? "Enter a DNS name." : undefined;
+  const unnamed =
+    name !== "" && !isDnsName(name) ? "Enter a DNS name, or leave it empty." : undefined;
   const action = useAction(nameAndSend, (_, body) => {
     showToast(body ? "The certificate is ordered" : "Masters use the cluster's own certificate");
     onClose();
@@ -80,7 +81,7 @@ export function AcmeForm(props: {
   return (
     <FormDialog
       title="Public certificate"
-      description="The masters need DNS names. The ACME server validates them on port 80."
+      description="It is for the masters' DNS names, or else their public IP addresses. The ACME server validates them on port 80."
       submit="Order"
       action={action}
       form={form}
@@ -98,6 +99,7 @@ export function AcmeForm(props: {
         <form.Text
           name="name"
           label="DNS name"
+          optional
           placeholder="vpn.example.org"
           hint={`It must already point to ${naming.node.name}. It becomes that node's public address, in share links and for its inbounds.`}
         />

@@ -19,7 +19,8 @@ public final class PebbleServer {
                 {"pebble": {"listenAddress": "0.0.0.0:14000", "httpPort": 80, "tlsPort": 443,
                   "managementListenAddress": "127.0.0.1:15000",
                   "certificate": "%1$s/cert.pem", "privateKey": "%1$s/key.pem",
-                  "profiles": {"default": {"description": "", "validityPeriod": 7776000}}}}
+                  "profiles": {"default": {"description": "", "validityPeriod": 7776000},
+                    "shortlived": {"description": "", "validityPeriod": 576000}}}}
                 END
                 """.formatted(Path.of(pebble).resolveSibling("certs")));
         host.start("pebble", "env PEBBLE_VA_NOSLEEP=1 " + pebble + " -config /root/pebble.json");

@@ -54,6 +54,10 @@ final class WelcomeBanner {
             }
         }
         firstUser(node);
+        if (node.certificate().isEmpty() && !Api.Cluster.of(client.get(API)).hasAcme()) {
+            row("certificateCommand", "Certificate", "covey cert acme --agree");
+            lines(INDENT + "(a free one from Let's Encrypt, also for a public IP address; it needs port 80)");
+        }
         joinCommand();
         ports(own.name(), node.ports());
         if (output.isMachineReadable()) {
@@ -134,7 +138,7 @@ final class WelcomeBanner {
     private static String why(NodeFile node) {
         String why = node.certificate()
                 .map(file -> "they do not trust the certificate " + file)
-                .orElse("its certificate is the cluster's own; set --tls-cert and --tls-key" + " to fix this");
+                .orElse("its certificate is the cluster's own");
         return "Apps accept this share link, but not the subscription URL below: " + why + ".";
     }
 

@@ -46,6 +46,7 @@ import dev.covey.master.wiring.MasterApi;
 import dev.covey.master.wiring.StepScheduler;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.cluster.AcmeSettings;
 import dev.covey.model.net.HostLiterals;
 import dev.covey.node.bundle.PackageBuilder;
@@ -64,7 +65,6 @@ import dev.covey.node.member.StoreComponent;
 import dev.covey.node.program.InstallDirectory;
 import dev.covey.node.program.XrayLocator;
 import dev.covey.node.upgrade.SignedReleases;
-import dev.covey.model.Sha256Digests;
 import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.password.PasswordHasher;
 import dev.covey.pki.secretfile.SecretFile;
@@ -283,7 +283,12 @@ public final class MasterComponent implements MemberComponent {
                 new DatabaseKeyRotation(rotations(), new DatabaseKeys(context.store(), store), context.ids()::secret),
                 new AuthorityRotation(
                         rotations(), new SuccessorCaFactory(keys::authority, keys, time::now, context.ids()::secret)),
-                new AcmeOrderJob(AcmeSettings.OPERATION, AcmeOrderJob::masters, steps, keys, context.clock()),
+                new AcmeOrderJob(
+                        AcmeSettings.OPERATION,
+                        job -> AcmeOrderJob.masters(job, time.now()),
+                        steps,
+                        keys,
+                        context.clock()),
                 new LinkCheckJob(new RemoteClient(time::now, context.tasks()), keys),
                 new PrepareNodeJob(broker),
                 new ClusterShutdownJob(broker),

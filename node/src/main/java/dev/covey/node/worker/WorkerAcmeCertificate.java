@@ -77,7 +77,10 @@ final class WorkerAcmeCertificate {
 
     /** Orders a certificate if one is due, which may block for minutes. */
     void renew(Optional<AcmeSettings> settings, String name) throws InterruptedException {
-        if (settings.isEmpty() || HostLiterals.isAddress(name)) {
+        boolean newAddress = HostLiterals.isAddress(name)
+                && load().filter(held -> HostNames.cover(held.certificate(), name))
+                        .isEmpty();
+        if (settings.isEmpty() || newAddress) {
             Stream.of(inherited, own).filter(Files::exists).forEach(SecretFile::delete);
             warning = Optional.empty();
         } else if (isDue(name) && context.clock().nanos() - notBefore >= 0) {

@@ -59,25 +59,27 @@ public final class WorkerCertificates {
      */
     public static void inherit(NodeContext context, StoreView view) {
         try {
-            if (context.node().certificate().isEmpty()
-                    && hasOwnName(new Resources(view), context.node().nodeId())) {
+            Optional<PublicCertificate> shared = PublicCertificate.of(view)
+                    .filter(held ->
+                            hasOwnName(new Resources(view), context.node().nodeId(), held));
+            if (context.node().certificate().isEmpty() && shared.isPresent()) {
                 SecretSealer sealer =
                         new SecretSealer(context.store().masterKeys().sealKeys(), context.ids()::secret);
-                PublicCertificate.of(view).ifPresent(shared -> WorkerAcmeCertificate.inherit(context, shared, sealer));
+                WorkerAcmeCertificate.inherit(context, shared.get(), sealer);
             }
         } catch (ProblemException e) {
             LOG.warn("Cannot prepare the certificate for subscription links: {}", e.getMessage());
         }
     }
 
-    private static boolean hasOwnName(Resources resources, String node) {
+    private static boolean hasOwnName(Resources resources, String node, PublicCertificate shared) {
         String name = resources.require(CoreKinds.NODE, node).spec().publicAddress();
         Stream<String> taken = Stream.concat(
                 resources.ownCluster().stream().flatMap(cluster -> cluster.spec().stableAddress().hosts().stream()),
                 resources.list(CoreKinds.NODE).stream()
                         .filter(other -> other.spec().master() && !other.id().equals(node))
                         .flatMap(other -> other.spec().hosts().stream()));
-        return !HostLiterals.isAddress(name) && taken.noneMatch(name::equalsIgnoreCase);
+        return (!HostLiterals.isAddress(name) || shared.covers(name)) && taken.noneMatch(name::equalsIgnoreCase);
     }
 
     /** The credentials for clients that do not ask for the cluster's own. */

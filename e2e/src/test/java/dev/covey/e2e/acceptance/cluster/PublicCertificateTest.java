@@ -32,6 +32,11 @@ final class PublicCertificateTest {
         TestMachines.play(machines -> new Scenario(machines).swapKeepsLinkTrusted());
     }
 
+    @Test
+    void addressesAndTheNamesOfSubscriptionUrlsAreTrustedUnderEveryMaster() {
+        TestMachines.play(machines -> new Scenario(machines).withoutNames());
+    }
+
     private static final class Scenario {
         private final TestMachines machines;
         private final LabHost one;
@@ -58,8 +63,7 @@ final class PublicCertificateTest {
         void run() {
             PebbleServer.start(service);
             TestMachines.ready(one, machines.start(one, "first", "create lab --no-worker"));
-            assertThat(machines.tried(one, "cert acme --agree " + SERVICE))
-                    .contains("No master has a DNS name as its public address");
+            assertThat(machines.tried(one, "cert acme --agree")).contains("No master has a DNS name or a public IP");
             machines.covey(one, "node update one --public-address one.example.org");
             join();
             assertThat(machines.tried(one, "cert acme " + SERVICE)).contains("Add --agree");
@@ -78,6 +82,49 @@ final class PublicCertificateTest {
             theShopHasAName();
         }
 
+        void withoutNames() {
+            PebbleServer.start(service);
+            TestMachines.ready(one, machines.start(one, "first", "create lab"));
+            machines.covey(one, "cert acme --agree " + SERVICE);
+            untilTrusted(one.address());
+            assertThat(service.exitOf(
+                            SHORT,
+                            "openssl s_client -connect %s:8443 </dev/null | openssl x509 -noout -checkend 604800"
+                                    .formatted(one.address())))
+                    .as("it ends within a week")
+                    .isOne();
+            String string = machines.value(one, "join-info --role worker");
+            TestMachines.ready(two, machines.start(two, "join", "join --node-name two " + string));
+
+            machines.swap(one, two);
+            untilTrusted(two.address());
+            untilKeyIsOwn(one);
+            untilTrusted(one.address());
+
+            // The second name leads to no master.
+            machines.covey(
+                    two,
+                    "cluster update --yes --subscription-urls https://new.example.org:8443/sub,https://shop.example.org/sub");
+            untilTrusted("new.example.org", two.address());
+        }
+
+        private static void untilKeyIsOwn(LabHost worker) {
+            until(
+                    "it has replaced the masters' key",
+                    () -> worker.exitOf(SHORT, "cd /var/lib/covey/pki && test -e acme.pem -a ! -e acme-inherited.pem")
+                            == 0);
+        }
+
+        private void untilTrusted(String... hosts) {
+            for (String host : hosts) {
+                until(
+                        host + " is trusted",
+                        () -> service.exitOf(
+                                        SHORT, "curl -s -m 15 --cacert /root/root.pem https://%s:8443/".formatted(host))
+                                == 0);
+            }
+        }
+
         void swapKeepsLinkTrusted() {
             PebbleServer.start(service);
             TestMachines.ready(one, machines.start(one, "first", "create lab --public-address one.example.org"));
@@ -93,10 +140,7 @@ final class PublicCertificateTest {
             assertThat(service.exitOf(SHORT, fetch.replace("-fs", "-s")))
                     .as("trusted at once")
                     .isZero();
-            until(
-                    "it has replaced the masters' key",
-                    () -> one.exitOf(SHORT, "cd /var/lib/covey/pki && test -e acme.pem -a ! -e" + " acme-inherited.pem")
-                            == 0);
+            untilKeyIsOwn(one);
             until("the worker is trusted", () -> service.exitOf(SHORT, fetch) == 0);
             anInboundGetsOne("one", "one.example.org");
         }

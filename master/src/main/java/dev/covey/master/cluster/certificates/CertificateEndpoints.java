@@ -4,7 +4,7 @@ import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
 import dev.covey.master.cluster.certificates.acme.AcmeAccount;
 import dev.covey.master.cluster.certificates.acme.ConfigureAcme;
-import dev.covey.master.cluster.certificates.acme.PublicOrderHistory;
+import dev.covey.master.cluster.certificates.acme.PublicNames;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -113,10 +113,10 @@ public final class CertificateEndpoints {
                 body.directory().orElse(AcmeSettings.LETS_ENCRYPT), body.email().orElse(""), time.instant());
         boolean agreed = body.agree().orElse(false);
         FieldChecks.require(agreed, "agree", "is required to accept the ACME service's terms.");
-        if (PublicOrderHistory.of(executor.reader().local()).names().isEmpty()) {
+        if (PublicNames.of(executor.reader().local(), settings).all().isEmpty()) {
             throw CommandPreconditions.conflict(
                     "no_public_name",
-                    "No master has a DNS name as its public address. Set one with 'covey node update NODE"
+                    "No master has a DNS name or a public IP address. Set one with 'covey node update NODE"
                             + " --public-address vpn.example.org'.");
         }
         var account = Optional.of(AcmeAccount.generate(seals));

@@ -1,5 +1,6 @@
 package dev.covey.master.elastic.domains;
 
+import dev.covey.master.cluster.certificates.acme.OrderBackoff;
 import dev.covey.master.platform.operations.OperationHistory;
 import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.model.NoStatus;
@@ -24,8 +25,8 @@ public record DomainOrderHistory(Resource<DomainSpec, NoStatus> domain, Operatio
     @StoredAt("parameters/domain-certificate")
     public record Parameters(String domain) {}
 
-    /** Retry delay. It can be short because the self-check stops most failing attempts. */
-    private static final Duration AGAIN = Duration.ofMinutes(5);
+    /** It can start short because the self-check stops most failing attempts. */
+    private static final OrderBackoff BACKOFF = new OrderBackoff(Duration.ofMinutes(5));
 
     /** Reads the domain's order history from the store. */
     public static DomainOrderHistory of(Resources resources, Resource<DomainSpec, NoStatus> domain) {
@@ -54,7 +55,9 @@ public record DomainOrderHistory(Resource<DomainSpec, NoStatus> domain, Operatio
     public Optional<Instant> next() {
         return domain.spec()
                 .acme()
-                .flatMap(acme -> attempts.next(
-                        acme.since(), certificate().map(RenewalSchedule::at).orElse(acme.since()), AGAIN));
+                .flatMap(acme -> BACKOFF.next(
+                        attempts,
+                        acme.since(),
+                        certificate().map(RenewalSchedule::at).orElse(acme.since())));
     }
 }

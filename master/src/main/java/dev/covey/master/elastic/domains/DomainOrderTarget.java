@@ -1,6 +1,7 @@
 package dev.covey.master.elastic.domains;
 
 import dev.covey.master.cluster.certificates.acme.AcmeOrderJob;
+import dev.covey.master.cluster.certificates.acme.PublicNames;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Problem;
@@ -33,7 +34,8 @@ public final class DomainOrderTarget {
         }
         return new AcmeOrderJob.Target(
                 domain.spec().acme().orElseThrow(),
-                List.of(host),
+                new PublicNames(List.of(host), List.of()),
+                _ -> false,
                 domain.key().specRow(),
                 name -> {
                     throw elsewhere(

@@ -9,21 +9,43 @@ import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
  * The outcome of a recurring operation's latest run, and when the next may start.
  *
- * @param newest the latest matching operation
+ * @param runs the matching operations, oldest first
  */
-public record OperationHistory(Optional<Resource<OperationSpec, OperationStatus>> newest) {
+public record OperationHistory(List<Resource<OperationSpec, OperationStatus>> runs) {
 
     /** Returns the history of the matching operations. */
     public static OperationHistory of(Resources resources, Predicate<Resource<OperationSpec, OperationStatus>> of) {
         return new OperationHistory(resources.list(CoreKinds.OPERATION).stream()
                 .filter(of)
-                .max(Comparator.comparing(OperationHistory::begun)));
+                .sorted(Comparator.comparing(OperationHistory::begun))
+                .toList());
+    }
+
+    /** Returns the latest run. */
+    public Optional<Resource<OperationSpec, OperationStatus>> newest() {
+        return runs.isEmpty() ? Optional.empty() : Optional.of(runs.getLast());
+    }
+
+    /** Returns when the latest run began. */
+    public Optional<Instant> lastBegun() {
+        return newest().map(OperationHistory::begun);
+    }
+
+    /** Returns how many runs have failed in this stage since a time and since the last success. */
+    public long failuresIn(String stage, Instant since) {
+        return runs.reversed().stream()
+                .takeWhile(run -> state(run) != State.SUCCEEDED && !begun(run).isBefore(since))
+                .flatMap(run -> run.status().stream())
+                .flatMap(status -> status.stages().stream())
+                .filter(each -> each.name().equals(stage) && each.state() == State.FAILED)
+                .count();
     }
 
     /** Returns an operation of this type that is pending, waiting for its code, or running. */
@@ -36,7 +58,7 @@ public record OperationHistory(Optional<Resource<OperationSpec, OperationStatus>
 
     /** The id of the newest; empty if there was none. */
     public String before() {
-        return newest.map(Resource::id).orElse("");
+        return newest().map(Resource::id).orElse("");
     }
 
     private static Instant begun(Resource<OperationSpec, OperationStatus> operation) {
@@ -53,7 +75,7 @@ public record OperationHistory(Optional<Resource<OperationSpec, OperationStatus>
 
     /** Why the newest failed; empty if it did not. */
     public Optional<String> failure() {
-        return newest.filter(operation -> state(operation) == State.FAILED)
+        return newest().filter(operation -> state(operation) == State.FAILED)
                 .flatMap(Resource::status)
                 .map(OperationStatus::result);
     }
@@ -66,10 +88,10 @@ public record OperationHistory(Optional<Resource<OperationSpec, OperationStatus>
      * @param pause between attempts
      */
     public Optional<Instant> next(Instant since, Instant due, Duration pause) {
-        if (newest.filter(operation -> !state(operation).ended()).isPresent()) {
+        if (newest().filter(operation -> !state(operation).ended()).isPresent()) {
             return Optional.empty();
         }
-        return newest.filter(operation -> state(operation) != State.SUCCEEDED)
+        return newest().filter(operation -> state(operation) != State.SUCCEEDED)
                 .map(OperationHistory::begun)
                 .filter(begun -> !begun.isBefore(since))
                 .map(begun -> begun.plus(pause))

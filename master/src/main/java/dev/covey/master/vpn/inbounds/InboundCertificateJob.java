@@ -3,6 +3,7 @@ package dev.covey.master.vpn.inbounds;
 import dev.covey.master.cluster.certificates.acme.AcmeAccount;
 import dev.covey.master.cluster.certificates.acme.AcmeClient;
 import dev.covey.master.cluster.certificates.acme.ChallengeSelfCheck;
+import dev.covey.master.cluster.certificates.acme.OrderBackoff;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
@@ -34,7 +35,7 @@ import java.util.function.UnaryOperator;
 public record InboundCertificateJob(JobCommandRunner steps, StoreSealer seals, Clock clock) implements OperationJob {
 
     private static final String CHECK = "Check the names";
-    private static final String ORDER = "Order the certificate";
+    private static final String ORDER = OrderBackoff.ORDER_STAGE;
 
     @Override
     public String type() {

@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.inbounds;
 
+import dev.covey.master.cluster.certificates.acme.OrderBackoff;
 import dev.covey.master.platform.operations.DueOperation;
 import dev.covey.master.platform.operations.OperationHistory;
 import dev.covey.master.platform.operations.OperationParameters;
@@ -28,8 +29,8 @@ import java.util.Set;
 /** Schedules orders of the certificates of inbounds. Keyed by the inbound's id. */
 public final class InboundCertificateOrders implements RecurringOperation {
 
-    /** It can be short because the self-check stops most failing attempts. */
-    private static final Duration RETRY = Duration.ofMinutes(5);
+    /** It can start short because the self-check stops most failing attempts. */
+    private static final OrderBackoff BACKOFF = new OrderBackoff(Duration.ofMinutes(5));
 
     /** The inbound's id. */
     @StoredAt("parameters/inbound-certificate")
@@ -71,7 +72,7 @@ public final class InboundCertificateOrders implements RecurringOperation {
                             .orElse(acme.since());
                     OperationHistory attempts = attempts(resources, key);
                     var order = new DueOperation(InboundTls.OPERATION, inbound.name(), new Parameters(key));
-                    return attempts.next(acme.since(), due, RETRY)
+                    return BACKOFF.next(attempts, acme.since(), due)
                             .map(at -> new Run(at, order, key + " after " + attempts.before()));
                 });
     }

@@ -39,15 +39,16 @@ final class LinkCertificateCheck {
         List<Instant> ends = Stream.concat(
                         provided,
                         ordered
-                                .filter(held -> held.names().contains(host))
+                                .filter(held -> held.covers(host))
                                 .map(held -> held.certificate().getNotAfter().toInstant())
                                 .stream())
                 .toList();
         boolean proxied =
                 named.isEmpty() && !resources.exposure().trustedProxies().isEmpty();
         // A worker orders its own, and warns if that fails.
-        boolean ordersOwn = ordered.isPresent()
-                && !HostLiterals.isAddress(host)
+        boolean ordersOwn = ordered.filter(held -> !HostLiterals.isAddress(host)
+                                || held.names().stream().anyMatch(HostLiterals::isAddress))
+                        .isPresent()
                 && named.stream()
                         .anyMatch(node ->
                                 !resources.require(CoreKinds.NODE, node).spec().master());

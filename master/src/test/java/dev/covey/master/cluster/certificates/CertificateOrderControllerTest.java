@@ -2,12 +2,14 @@ package dev.covey.master.cluster.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.cluster.certificates.acme.OrderBackoff;
 import dev.covey.master.cluster.certificates.acme.PublicCertificate;
 import dev.covey.master.cluster.certificates.acme.PublicCertificateOrders;
 import dev.covey.master.platform.operations.OperationScheduler;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.AcmeSettings;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.ExposureSettings;
 import dev.covey.model.cluster.OperationSpec;
 import dev.covey.model.cluster.OperationStatus;
 import dev.covey.model.cluster.OperationStatus.State;
@@ -30,6 +32,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class CertificateOrderControllerTest {
 
@@ -39,6 +43,8 @@ final class CertificateOrderControllerTest {
 
     private final RandomSource randomness = new SeededIdGenerator(1)::secret;
     private final EngineFixture bench = new EngineFixture(new OperationScheduler(new PublicCertificateOrders()));
+
+    private String lastStage = OrderBackoff.ORDER_STAGE;
 
     @BeforeEach
     void begin() {
@@ -60,7 +66,8 @@ final class CertificateOrderControllerTest {
     private void end(State state) {
         for (var order : orders()) {
             if (order.status().isEmpty()) {
-                OperationStatus ended = new OperationStatus(state, 1, List.of(), List.of(), "so");
+                var stage = new OperationStatus.Stage(lastStage, state, "", Optional.empty(), Optional.empty());
+                OperationStatus ended = new OperationStatus(state, 1, List.of(stage), List.of(), "so");
                 bench.seed.status(CoreKinds.OPERATION, order.id(), ended);
             }
         }
@@ -69,19 +76,20 @@ final class CertificateOrderControllerTest {
 
     /** It lives for ten days. */
     private void issued(String... names) {
+        issued(List.of(names), Set.of(names));
+    }
+
+    private void issued(List<String> ordered, Set<String> covered) {
         Instant now = bench.clock.instant();
         CertificateAuthority service = CertificateAuthority.create(ISSUER, now, randomness);
         CertificateTemplate order = new CertificateTemplate(
                 PeerName.server(ISSUER, "masters"),
                 P256Key.generate().publicKey(),
-                Set.of(names),
+                covered,
                 Set.of(),
                 Duration.ofDays(10));
         PublicCertificate certificate = new PublicCertificate(
-                SERVICE,
-                List.of(names),
-                PemCodec.text(service.issue(order, now, randomness)),
-                ResourceSeeder.sealed("key"));
+                SERVICE, ordered, PemCodec.text(service.issue(order, now, randomness)), ResourceSeeder.sealed("key"));
         bench.seed.commit(new TransactionBuilder(bench.store.view()).put(certificate.put()));
         end(State.SUCCEEDED);
     }
@@ -131,6 +139,46 @@ final class CertificateOrderControllerTest {
         end(State.FAILED);
         choose(SERVICE);
         assertThat(orders()).as("somebody has just asked for it").hasSize(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Order the certificate, 7", "Check the names, 25"})
+    void onlyFailuresAtTheServiceLengthenThePause(String stage, int ordersInADay) {
+        lastStage = stage;
+        choose(SERVICE);
+        for (int hour = 0; hour < 24; hour++) {
+            end(State.FAILED);
+            bench.pass(Duration.ofMinutes(64));
+        }
+        assertThat(orders().size()).isBetween(ordersInADay - 1, ordersInADay);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"93.184.216.34, true", "2606:2800:220::1, true", "10.0.0.1, false"})
+    void letsEncryptIsAskedForAPublicAddress(String address, boolean ordered) {
+        bench.seed.change(CoreKinds.NODE, "m1", spec -> spec.withPublicAddress(address));
+
+        choose(AcmeSettings.LETS_ENCRYPT);
+
+        assertThat(orders())
+                .extracting(order -> order.spec().subject())
+                .isEqualTo(ordered ? List.of(address) : List.of());
+    }
+
+    @Test
+    void aSubscriptionUrlsNameIsOrderedAndTriedDailyWhileItIsLeftOut() {
+        choose(SERVICE);
+        issued("m1.example");
+        var exposure = new ExposureSettings(List.of("https://cdn.example/sub"), 0, List.of(), List.of());
+        bench.seed.change(CoreKinds.OWN_CLUSTER, "c", spec -> spec.withExposure(exposure));
+        bench.settle();
+        assertThat(orders()).extracting(order -> order.spec().subject()).contains("m1.example, cdn.example");
+
+        issued(List.of("m1.example", "cdn.example"), Set.of("m1.example"));
+        bench.pass(Duration.ofHours(22));
+        assertThat(orders()).hasSize(2);
+        bench.pass(Duration.ofHours(4));
+        assertThat(orders()).hasSize(3);
     }
 
     @Test

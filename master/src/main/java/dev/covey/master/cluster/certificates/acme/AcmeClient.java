@@ -3,6 +3,7 @@ package dev.covey.master.cluster.certificates.acme;
 import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.model.ProblemException;
 import dev.covey.model.cluster.AcmeSettings;
+import dev.covey.model.net.HostLiterals;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PemCodec;
 import java.io.IOException;
@@ -17,7 +18,9 @@ import java.util.List;
 import org.shredzone.acme4j.Account;
 import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.Authorization;
+import org.shredzone.acme4j.Identifier;
 import org.shredzone.acme4j.Order;
+import org.shredzone.acme4j.OrderBuilder;
 import org.shredzone.acme4j.Problem;
 import org.shredzone.acme4j.Session;
 import org.shredzone.acme4j.Status;
@@ -36,6 +39,9 @@ public final class AcmeClient {
 
     private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(30);
 
+    /** Let's Encrypt certifies IP addresses only with this profile. */
+    private static final String ADDRESS_PROFILE = "shortlived";
+
     private final AcmeSettings settings;
     private final P256Key account;
 
@@ -53,7 +59,12 @@ public final class AcmeClient {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(JoseUtils.thumbprint(account.publicKey()));
     }
 
-    /** Orders a certificate for these domain names, with a new key. */
+    /** Lets the server validate one host, which it remembers for the next order. Throws if that fails. */
+    void prove(String name) throws InterruptedException {
+        validate(place(List.of(name)));
+    }
+
+    /** Orders a certificate for these DNS names and IP addresses, with a new key. */
     public Issued order(List<String> names) throws InterruptedException {
         Order order = place(names);
         validate(order);
@@ -73,7 +84,14 @@ public final class AcmeClient {
             if (!email.isEmpty() && !registered.getContacts().contains(URI.create("mailto:" + email))) {
                 registered.modify().addEmail(email).commit();
             }
-            return registered.newOrder().domains(names).create();
+            OrderBuilder order = registered.newOrder();
+            names.forEach(name -> order.identifier(
+                    HostLiterals.parse(name).map(Identifier::ip).orElseGet(() -> Identifier.dns(name))));
+            if (names.stream().anyMatch(HostLiterals::isAddress)
+                    && session.getMetadata().isProfileAllowed(ADDRESS_PROFILE)) {
+                order.profile(ADDRESS_PROFILE);
+            }
+            return order.create();
         } catch (AcmeException | IllegalArgumentException e) {
             throw failed("to accept the order", String.valueOf(e.getMessage()));
         }
@@ -91,7 +109,7 @@ public final class AcmeClient {
                 if (each.waitForCompletion(STEP_TIMEOUT) != Status.VALID) {
                     throw failed(
                             "to get an answer at http://%s/"
-                                    .formatted(each.getIdentifier().getDomain()),
+                                    .formatted(each.getIdentifier().getValue()),
                             challenge(each).getError().map(AcmeClient::detail).orElse("no answer")
                                     + " Port 80 of that host must be reachable from the ACME server");
                 }
@@ -106,7 +124,7 @@ public final class AcmeClient {
                 .findChallenge(Http01Challenge.class)
                 .orElseThrow(() -> failed(
                         "to offer an HTTP-01 challenge",
-                        "it offers none for " + authorization.getIdentifier().getDomain()));
+                        "it offers none for " + authorization.getIdentifier().getValue()));
     }
 
     private Issued fetch(Order order) throws InterruptedException {

@@ -13,7 +13,10 @@ public record AcmeView(
         return new AcmeView(
                 settings.directory(),
                 settings.email(),
-                orders.names(),
+                orders.names().all().stream()
+                        .filter(name ->
+                                orders.current().map(held -> held.covers(name)).orElse(true))
+                        .toList(),
                 orders.held().map(held -> held.certificate().getNotAfter().toInstant()),
                 orders.attempts().failure().orElse(""));
     }

@@ -5,6 +5,7 @@ import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.master.platform.outbound.OutboundRequest;
 import dev.covey.master.platform.outbound.OutboundResponse;
 import dev.covey.model.json.Json;
+import dev.covey.model.net.HostLiterals;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.net.URI;
@@ -42,7 +43,8 @@ public record ChallengeSelfCheck(Clock clock) {
      * check passed.
      */
     private static boolean isAnswered(String name, String thumbprint) {
-        URI url = URI.create("http://%s/.well-known/acme-challenge/%s".formatted(name, TOKEN));
+        URI url = URI.create("http://%s/.well-known/acme-challenge/%s"
+                .formatted(HostLiterals.isIpv6(name) ? "[" + name + "]" : name, TOKEN));
         try (OutboundResponse response =
                 new OutboundRequest("GET", url, OutboundPolicy.ADMINISTRATOR).send(ANSWERED_WITHIN)) {
             return Arrays.equals(response.bytes(MAX_ANSWER_BYTES), Json.utf8(TOKEN + "." + thumbprint));

@@ -4,6 +4,7 @@ import dev.covey.model.SealedSecret;
 import dev.covey.model.StoredAt;
 import dev.covey.model.cluster.AcmeSettings;
 import dev.covey.pki.identity.RenewalSchedule;
+import dev.covey.pki.x509.HostNames;
 import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
@@ -17,7 +18,7 @@ import java.util.Optional;
  * present this certificate.
  *
  * @param directory the directory URL of the ACME service
- * @param names the DNS names that the certificate was ordered for
+ * @param names the hosts that the certificate was ordered for; it may lack optional ones
  * @param chain in PEM, the cluster's own certificate first
  * @param key of the certificate, in PEM
  */
@@ -40,6 +41,11 @@ public record PublicCertificate(String directory, List<String> names, String cha
     /** Returns whether the certificate matches this ACME server and these names. */
     public boolean isFor(AcmeSettings settings, List<String> wanted) {
         return directory.equals(settings.directory()) && names.equals(wanted);
+    }
+
+    /** Returns whether it is valid for a DNS name or an IP address. */
+    public boolean covers(String host) {
+        return HostNames.cover(certificate(), host);
     }
 
     /** The certificate itself. */

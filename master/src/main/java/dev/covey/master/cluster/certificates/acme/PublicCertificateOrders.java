@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Schedules an order of the masters' public certificate when renewal is due, or when the masters' DNS names change. */
+/** Schedules an order of the masters' public certificate when renewal is due, or when its names change. */
 public final class PublicCertificateOrders implements RecurringOperation {
 
     @Override
@@ -29,7 +29,10 @@ public final class PublicCertificateOrders implements RecurringOperation {
         return orders.next()
                 .map(due -> new Run(
                         due,
-                        new DueOperation(AcmeSettings.OPERATION, String.join(", ", orders.names()), Map.of()),
+                        new DueOperation(
+                                AcmeSettings.OPERATION,
+                                String.join(", ", orders.names().all()),
+                                Map.of()),
                         orders.settings().orElseThrow() + " after "
                                 + orders.attempts().before()));
     }
