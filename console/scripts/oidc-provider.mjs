@@ -27,7 +27,7 @@ const provider = new Provider(issuer, {
   ],
   jwks: { keys: [newKey("privateKey")] },
   pkce: { required: () => true },
-  claims: { profile: ["preferred_username"], groups: ["groups"] },
+  claims: { profile: ["preferred_username"], groups: ["groups", "_claim_names", "_claim_sources"] },
   // As some providers do; the standard puts these claims into the UserInfo only.
   conformIdTokenClaims: process.env.CLAIMS_IN_TOKEN === undefined,
   features: { devInteractions: { enabled: false } },
@@ -36,7 +36,13 @@ const provider = new Provider(issuer, {
 
 async function logIn(request, response, user) {
   const [accountId, name, ...groups] = user.split(" ");
-  users.set(accountId, { preferred_username: name, groups });
+  // As Entra does for a user with over 200 groups.
+  const elsewhere = {
+    _claim_names: { groups: "directory" },
+    _claim_sources: { directory: { endpoint: `${issuer}/groups` } },
+  };
+  const claims = groups.includes("too-many") ? elsewhere : { groups };
+  users.set(accountId, { preferred_username: name, ...claims });
   const { params } = await provider.interactionDetails(request, response);
   const grant = new provider.Grant({ accountId, clientId: params.client_id });
   grant.addOIDCScope(params.scope);

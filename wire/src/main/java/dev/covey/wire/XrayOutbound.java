@@ -89,6 +89,10 @@ public final class XrayOutbound {
             List<String> path = List.of(setting.name().split("\\.", 2));
             ObjectNode parent = path.size() == 1 ? all : all.withObjectProperty(path.getFirst());
             parent.setAll(Json.tree(Map.of(path.getLast(), setting.typedValue())));
+            // Xray 26.6.22 has renamed these two, and apps have cores from before and after.
+            if (setting.name().matches("session(Placement|Key)")) {
+                all.put(setting.name().replace("session", "sessionID"), setting.value());
+            }
         }
         return all;
     }

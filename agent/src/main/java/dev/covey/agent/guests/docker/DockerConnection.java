@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -282,17 +283,27 @@ final class DockerConnection {
     }
 
     private String load(InputStream archive) throws IOException {
-        List<String> images = new CopyOnWriteArrayList<>();
+        List<String> printed = new CopyOnWriteArrayList<>();
         request("POST", "/images/load")
                 .tar(archive)
                 .timeout(EngineRequest.COPY_TIMEOUT)
-                .progress(news -> LOADED.matcher(news.path("stream").asString(""))
-                        .results()
-                        .forEach(loaded -> images.addAll(List.of(loaded.group(1).split(",")))));
-        if (images.isEmpty()) {
-            throw new IOException("the archive contains no image");
+                .progress(news -> printed.add(news.path("stream").asString("")));
+        return loadedImage(String.join("\n", printed));
+    }
+
+    /** Docker's containerd store reports a failure to unpack as plain text, after it has named the image. */
+    static String loadedImage(String printed) throws IOException {
+        Optional<String> failure = printed.lines()
+                .filter(line -> line.startsWith("Error unpacking image"))
+                .findFirst();
+        if (failure.isPresent()) {
+            throw new IOException(failure.get());
         }
-        return images.getLast();
+        return LOADED.matcher(printed)
+                .results()
+                .flatMap(loaded -> Stream.of(loaded.group(1).split(",")))
+                .reduce((_, last) -> last)
+                .orElseThrow(() -> new IOException("the archive contains no image"));
     }
 
     private void tag(String image, String repository, String tag) throws IOException {

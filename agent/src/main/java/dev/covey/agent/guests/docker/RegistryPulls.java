@@ -3,10 +3,10 @@ package dev.covey.agent.guests.docker;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.platform.host.KernelFiles;
 import dev.covey.agent.platform.requests.NodeReplyStream;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.guests.archive.ImageArchive;
 import dev.covey.model.guests.storage.ImageReference;
 import dev.covey.model.json.Json;
-import dev.covey.model.Sha256Digests;
 import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.NodeReply;
@@ -73,7 +73,12 @@ final class RegistryPulls {
         EngineRequest pull = access.request("POST", "/images/create").query("fromImage", what.getReference());
         if (!what.getUser().isEmpty()) {
             byte[] login = Json.bytes(Map.of(
-                    "username", what.getUser(), "password", what.getPassword(), "serveraddress", DEFAULT_REGISTRY));
+                    "username",
+                    what.getUser(),
+                    "password",
+                    what.getPassword(),
+                    "serveraddress",
+                    server(what.getReference())));
             pull.header("X-Registry-Auth", Base64.getUrlEncoder().encodeToString(login));
         }
         Optional<Path> disk = access.storageDirectory();
@@ -99,6 +104,14 @@ final class RegistryPulls {
         return access.imageId(what.getReference())
                 .orElseThrow(() -> new IOException("the image is missing after the pull"))
                 .replaceFirst("^sha256:", "");
+    }
+
+    /** Docker's containerd store gives a login only to the host that it names. */
+    static String server(String reference) {
+        return new ImageReference(reference)
+                .registry()
+                .filter(host -> !host.matches("(index\\.)?docker\\.io"))
+                .orElse(DEFAULT_REGISTRY);
     }
 
     /** Podman finishes a layer even if its client has left. It unpacks in a child process. */

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 record VolumeFiller(ContainerRoots roots, VolumeMounts mounts, DeclaredVolumes declared, FileArchives archives) {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeFiller.class);
 
-    /** The agent's service may not set these (RestrictSUIDSGID). */
+    /** A systemd unit that release 0.2 has installed forbids the agent to set these. */
     private static final int SET_ID_BITS = 06000;
 
     /**

@@ -261,18 +261,26 @@ public final class VolumeMounts implements VolumeUser {
         Path marker = store.records(volume.getCopy()).formatting();
         try {
             SecretFile.write(marker, "");
-            programs.output(
-                    "mkfs.xfs",
-                    "-qfK",
-                    "-L",
-                    label,
-                    "-p",
-                    prototype.toString(),
-                    store.pathToOverwrite(volume).toString());
+            List<String> command =
+                    new ArrayList<>(List.of("mkfs.xfs", "-qfK", "-L", label, "-p", prototype.toString()));
+            command.addAll(portableOptions(programs.run("", "mkfs.xfs").text()));
+            command.add(store.pathToOverwrite(volume).toString());
+            programs.output(command.toArray(String[]::new));
             DurableFiles.delete(marker);
         } finally {
             Files.delete(prototype);
         }
+    }
+
+    /**
+     * Turns off the features that Linux 5.15 lacks, so that every worker can mount a volume after a failover. A release
+     * of mkfs.xfs refuses those that its usage does not list. Its own lts_5.15.conf is broken in 6.1.
+     */
+    static List<String> portableOptions(String usage) {
+        return Stream.of(List.of("-i", "nrext64=0"), List.of("-i", "exchange=0"), List.of("-n", "parent=0"))
+                .filter(option -> usage.contains(option.getLast() + "|1"))
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** mount(8) reuses the loop device of a running container. A clone has its original's UUID. */

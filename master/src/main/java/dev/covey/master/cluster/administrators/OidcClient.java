@@ -45,16 +45,17 @@ import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Sha256Digests;
 import dev.covey.model.cluster.access.AdminSpec;
 import dev.covey.model.json.Json;
 import dev.covey.model.net.HostLiterals;
-import dev.covey.model.Sha256Digests;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -217,6 +218,12 @@ final class OidcClient {
     /** Returns the claims that have the groups. Some providers give those only at their UserInfo endpoint. */
     private static ClaimsSet profile(OidcSettings settings, IDTokenClaimsSet claims, OIDCTokens tokens)
             throws ParseException {
+        // Entra leaves out over 200 groups. Taking that for none would delete the account.
+        if (claims.getClaim("_claim_names") instanceof Map<?, ?> elsewhere
+                && elsewhere.containsKey(settings.groupsClaim())) {
+            throw failed(
+                    "it has left out the user's groups, because they are too many; let it send only those of this application");
+        }
         Optional<String> url = settings.provider().userInfoUrl();
         if (url.isEmpty() || claims.getClaim(settings.groupsClaim()) != null) {
             return claims;

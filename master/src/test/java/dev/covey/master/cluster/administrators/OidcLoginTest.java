@@ -141,6 +141,21 @@ final class OidcLoginTest {
     }
 
     @Test
+    void groupsThatTheProviderLeavesOutDeleteNoAccount() throws IOException {
+        try (TestOidcProvider other = new TestOidcProvider(Map.of("CLAIMS_IN_TOKEN", "yes"))) {
+            save(settings(other.issuer, "ops=admin"));
+            Started first = start();
+            TestApiClient token = token(browser(first.finish(nobody, other.logIn(first.url(), "1 olga ops"))));
+            Started second = start();
+
+            assertThat(second.finish(nobody, other.logIn(second.url(), "1 olga too-many"))
+                            .text())
+                    .contains("left out the user's groups");
+            assertThat(token.get(USERS).status()).isEqualTo(200);
+        }
+    }
+
+    @Test
     void aProvidersUserGetsNoOtherAccountAndNoPassword() {
         root.post("/v1/admins", "{\"name\":\"oidc-anna\"}");
         List<TestApiClient> browsers = Stream.of("a1 anna desk", "2 anna desk", "3 ../\u202e:reset desk")

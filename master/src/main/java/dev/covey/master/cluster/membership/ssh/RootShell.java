@@ -26,7 +26,11 @@ final class RootShell {
     /** Detects how to become root; throws if the user cannot. */
     static RootShell find(SshSession session, SshTarget target, SshCredentials credentials) {
         Duration bound = Duration.ofSeconds(20);
-        if (session.run("id -u", "", bound).output().strip().equals("0")) {
+        SshSession.Result id = session.run("id -u", "", bound);
+        if (!id.ok()) {
+            throw runsNoCommands(target, id);
+        }
+        if (last(id.output()).equals("0")) {
             return new RootShell(session, Escalation.DIRECT, "");
         }
         if (session.run("sudo -n true", "", bound).ok()) {
@@ -42,6 +46,16 @@ final class RootShell {
                 "not_root",
                 "%s is not root and cannot use sudo. Log in as root or".formatted(target)
                         + " allow sudo for this user."));
+    }
+
+    /** Some providers, such as Hetzner, hand out a first password that has expired. OpenSSH then runs no command. */
+    private static ProblemException runsNoCommands(SshTarget target, SshSession.Result refused) {
+        String remedy = refused.errorLine().matches("(?i).*password.*(expired|change).*")
+                ? "Log in once with ssh, set a new password, and use that."
+                : "Check that this user has a shell.";
+        return new ProblemException(new Problem.Failed(
+                "ssh_no_commands",
+                "%s lets Covey log in, but runs no command (%s). %s".formatted(target, refused.errorLine(), remedy)));
     }
 
     /** Runs a shell command as root with this on its standard input. */

@@ -110,7 +110,8 @@ final class MihomoFormatter {
             proxy.set(
                     "xhttp-opts",
                     renamed(withXrayDefaults(
-                                    XrayOutbound.xhttp(endpoint.options().xhttpForClient())))
+                                    XrayOutbound.xhttp(endpoint.options().xhttpForClient())
+                                            .remove(List.of("sessionIDPlacement", "sessionIDKey"))))
                             .put("path", stack.path())
                             .put("host", endpoint.httpHost())
                             .put("mode", endpoint.options().xhttpMode()));

@@ -53,6 +53,8 @@ final class XrayFormatter {
                                     ? Json.object().put("outboundTag", "proxy")
                                     : Json.object().put("balancerTag", "ways"));
                 }
+                // v2rayNG ignores a configuration without this key.
+                config.withObjectProperty("routing");
                 configs.add(config);
             }
         }

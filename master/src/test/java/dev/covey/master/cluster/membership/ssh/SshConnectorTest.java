@@ -138,6 +138,20 @@ final class SshConnectorTest {
     }
 
     @Test
+    void anExpiredPasswordIsNamedWithItsRemedy() throws IOException {
+        Path refusal = Files.writeString(
+                temp.resolve("refusal"), "echo 'Password change required but no TTY available.' >&2; exit 1");
+        sshd.setCommandFactory(
+                (channel, _) -> ProcessShellCommandFactory.INSTANCE.createCommand(channel, "sh " + refusal));
+        var password = new SshCredentials.Password("right");
+
+        try (SshSession session = ssh.login(server(), ssh.hostKey(server()).fingerprint(), password)) {
+            assertThatThrownBy(() -> RootShell.find(session, server(), password))
+                    .hasMessageContainingAll("Password change required", "set a new password");
+        }
+    }
+
+    @Test
     void commandOutputIsBounded() {
         try (SshSession session =
                 ssh.login(server(), ssh.hostKey(server()).fingerprint(), new SshCredentials.Password("right"))) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.vpn.split.SplitRouting;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
+import dev.covey.model.json.Json;
 import dev.covey.model.language.MessageCatalog;
 import dev.covey.model.vpn.ConnectionOptions;
 import dev.covey.model.vpn.InboundEndpoint;
@@ -11,6 +12,7 @@ import dev.covey.model.vpn.ProtocolStack;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,6 +33,8 @@ final class ConnectionOptionsFormatTest {
             XRAY     | GRPC  | fingerprint:safari alpn:[h2] concurrency:4 length:50-90 dialerProxy:fragment-0
             XRAY     | TCP   | finalmask:{tcp:[{type:fragment,settings:{packets:tlshello,length:50-90,delay:5}}]}
             XRAY     | XHTTP | mode:packet-up xPaddingBytes:20-30 xmux:{maxConcurrency:4} noGRPCHeader:true
+            XRAY     | XHTTP | sessionPlacement:header sessionIDPlacement:header
+            LINKS    | XHTTP | sessionPlacement%22%3A%22header sessionIDPlacement%22%3A%22header
             SING_BOX | GRPC  | fingerprint:safari alpn:[h2] record_fragment:true
             MIHOMO   | GRPC  | client-fingerprint:safari alpn:[h2]
             MIHOMO   | XHTTP | x-padding-bytes:20-30 reuse-settings:{max-concurrency:4} no-grpc-header:true
@@ -61,6 +65,14 @@ final class ConnectionOptionsFormatTest {
                 .doesNotContain("mixed", "listen");
     }
 
+    @Test
+    void aNoticeHasTheKeyWithoutWhichV2rayNgIgnoresIt() {
+        byte[] profile = SubscriptionFormat.XRAY.write(
+                List.of(new ProfileEntry.Notice("Too many devices")), SplitRouting.NONE, "", MessageCatalog.ENGLISH);
+
+        assertThat(Json.readTree(profile).path(0).has("routing")).isTrue();
+    }
+
     private static String profile(SubscriptionFormat format, ProtocolStack.Transport transport, String userAgent) {
         boolean xhttp = transport == ProtocolStack.Transport.XHTTP;
         String path = Map.of(ProtocolStack.Transport.XHTTP, "/x", ProtocolStack.Transport.GRPC, "x")
@@ -73,7 +85,7 @@ final class ConnectionOptionsFormatTest {
                                 ? OPTIONS.with()
                                         .xhttpMode("packet-up")
                                         .xhttpPadding("20-30")
-                                        .xhttpExtra(List.of("noGRPCHeader=true"))
+                                        .xhttpExtra(List.of("noGRPCHeader=true", "sessionPlacement=header"))
                                         .build()
                                 : OPTIONS);
         List<ProfileEntry> entries = List.of(new ProfileEntry.Server("a", endpoint, SubscriptionFormatTest.USER));
