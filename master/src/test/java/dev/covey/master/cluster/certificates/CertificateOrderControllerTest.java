@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.cluster.certificates.acme.OrderBackoff;
 import dev.covey.master.cluster.certificates.acme.PublicCertificate;
 import dev.covey.master.cluster.certificates.acme.PublicCertificateOrders;
+import dev.covey.master.cluster.certificates.acme.PublicOrderHistory;
 import dev.covey.master.platform.operations.OperationScheduler;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.AcmeSettings;
@@ -165,13 +166,31 @@ final class CertificateOrderControllerTest {
                 .isEqualTo(ordered ? List.of(address) : List.of());
     }
 
+    private void publish() {
+        var exposure = new ExposureSettings(List.of("https://cdn.example/sub"), 0, List.of(), List.of());
+        bench.seed.change(CoreKinds.OWN_CLUSTER, "c", spec -> spec.withExposure(exposure));
+        bench.settle();
+    }
+
+    @Test
+    void aNameThatIsTrustedIsLeftOutOnlyWhenTheCertificateIsAboutToEnd() {
+        publish();
+        choose(SERVICE);
+        issued("m1.example", "cdn.example");
+        PublicOrderHistory history = PublicOrderHistory.of(new Resources(bench.store.view()));
+        Instant now = bench.clock.instant();
+
+        assertThat(history.namesToOrder(now.plus(Duration.ofDays(8))).required())
+                .containsExactly("m1.example", "cdn.example");
+        assertThat(history.namesToOrder(now.plus(Duration.ofHours(230))).optional())
+                .containsExactly("cdn.example");
+    }
+
     @Test
     void aSubscriptionUrlsNameIsOrderedAndTriedDailyWhileItIsLeftOut() {
         choose(SERVICE);
         issued("m1.example");
-        var exposure = new ExposureSettings(List.of("https://cdn.example/sub"), 0, List.of(), List.of());
-        bench.seed.change(CoreKinds.OWN_CLUSTER, "c", spec -> spec.withExposure(exposure));
-        bench.settle();
+        publish();
         assertThat(orders()).extracting(order -> order.spec().subject()).contains("m1.example, cdn.example");
 
         issued(List.of("m1.example", "cdn.example"), Set.of("m1.example"));

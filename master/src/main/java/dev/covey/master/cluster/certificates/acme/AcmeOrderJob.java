@@ -101,7 +101,7 @@ public record AcmeOrderJob(
                         "no_acme", "No ACME server is configured. Run 'covey cert acme --agree'.")));
         return new Target(
                 settings,
-                wanted.names(),
+                wanted.namesToOrder(now),
                 names -> wanted.current()
                         .filter(held -> names.stream().allMatch(held::covers) && now.isBefore(held.renewal()))
                         .isPresent(),

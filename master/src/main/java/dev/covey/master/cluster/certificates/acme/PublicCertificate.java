@@ -9,6 +9,7 @@ import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +57,12 @@ public record PublicCertificate(String directory, List<String> names, String cha
     /** Returns when to renew it, in the second half of its lifetime. */
     public Instant renewal() {
         return RenewalSchedule.at(certificate());
+    }
+
+    boolean isInLastTenth(Instant now) {
+        Instant end = certificate().getNotAfter().toInstant();
+        return now.isAfter(end.minus(
+                Duration.between(certificate().getNotBefore().toInstant(), end).dividedBy(10)));
     }
 
     /** The change that writes it. */

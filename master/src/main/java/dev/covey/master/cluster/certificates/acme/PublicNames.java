@@ -9,6 +9,7 @@ import dev.covey.model.net.HostLiterals;
 import dev.covey.model.net.SpecialNetworks;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -55,6 +56,13 @@ public record PublicNames(List<String> required, List<String> optional) {
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    PublicNames requiring(Predicate<String> hosts) {
+        return new PublicNames(
+                Stream.concat(required.stream(), optional.stream().filter(hosts))
+                        .toList(),
+                optional.stream().filter(hosts.negate()).toList());
     }
 
     /** Returns all of them, the required ones first. */

@@ -54,6 +54,16 @@ public record PublicOrderHistory(
         return settings.flatMap(acme -> held.filter(certificate -> certificate.isFor(acme, names.all())));
     }
 
+    /**
+     * Returns the names for an order. One that is trusted today is required until the certificate's last tenth, so that
+     * its failure raises an alarm, and does not end that trust early.
+     */
+    public PublicNames namesToOrder(Instant now) {
+        return held.filter(certificate -> !certificate.isInLastTenth(now))
+                .map(certificate -> names.requiring(certificate::covers))
+                .orElse(names);
+    }
+
     private Instant due(PublicCertificate certificate, Instant since) {
         Instant renewal = certificate.renewal();
         if (names.all().stream().allMatch(certificate::covers)) {
