@@ -221,8 +221,8 @@ export interface BulkRequest {
   action: string;
   items?: {
     name: string;
-    revision?: number;
-    body?: Record<string, unknown>;
+    revision?: number | null;
+    body?: Record<string, unknown> | null;
   }[] | null;
   filter?: string | null;
   revision?: number | null;

@@ -1,7 +1,6 @@
 package dev.covey.master.platform.kinds;
 
 import dev.covey.master.platform.http.MaxItems;
-import dev.covey.model.OmitsAbsentFields;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -40,7 +39,6 @@ record BulkRequest(
      * @param revision Refuses this item unless the resource has this revision.
      * @param body The body that a single write would have.
      */
-    @OmitsAbsentFields
     record Item(String name, Optional<Long> revision, Optional<ObjectNode> body) {}
 
     /** Returns whether it is one of several requests that make one operation. */
