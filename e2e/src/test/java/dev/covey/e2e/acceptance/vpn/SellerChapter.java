@@ -26,6 +26,9 @@ import tools.jackson.databind.JsonNode;
 
 /** What happens to one connected user of a route, with all three apps, when the seller or the censor acts. */
 record SellerChapter(VpnServiceTest.Hosts hosts, String route) {
+    /** The laptop has it from the start, because sing-box ends its connections when an interface changes. */
+    static final String SECOND_ADDRESS = "10.77.0.123";
+
     private static final List<SubscribedApp> APPS =
             List.of(SubscribedApp.XRAY, SubscribedApp.SING_BOX, SubscribedApp.MIHOMO);
     private static final String BLOCKED = "blocked";
@@ -55,7 +58,7 @@ record SellerChapter(VpnServiceTest.Hosts hosts, String route) {
                     .get();
         } catch (ExecutionException e) {
             throw new AssertionError(
-                    hosts.cluster().covey("events")
+                    e.getCause() + "\n" + hosts.cluster().covey("events")
                             + hosts.laptop().run("cat /root/xray.json")
                             + apps.stream().map(RunningProcess::output).toList(),
                     e.getCause());
@@ -141,14 +144,13 @@ record SellerChapter(VpnServiceTest.Hosts hosts, String route) {
     /** The laptop's packets get another source address, as behind a NAT that changes. */
     void addressChanges() throws IOException {
         List<EchoFlow.Tcp> flows = openAll();
-        hosts.laptop().address("10.77.0.123/32");
         hosts.laptop().run("""
                 nft 'table ip moved {
-                  chain out { type filter hook output priority -300; udp dport 443 ip saddr set 10.77.0.123; }
+                  chain out { type filter hook output priority -300; udp dport 443 ip saddr set %2$s; }
                   chain in { type filter hook prerouting priority -300
                     udp sport 443 ip daddr %1$s drop; udp sport 443 ip daddr set %1$s; }
                 }'
-                """.formatted(hosts.laptop().address()));
+                """.formatted(hosts.laptop().address(), SECOND_ADDRESS));
         flows.addAll(openAll());
         for (EchoFlow.Tcp flow : flows) {
             flow.transfer();

@@ -139,6 +139,7 @@ final class VpnServiceTest {
         cluster.up();
         cluster.joinWorkers();
         LabHost laptop = machines.host("laptop", 23);
+        laptop.address(SellerChapter.SECOND_ADDRESS + "/32");
         try {
             EchoInternet internet = new EchoInternet(machines.host("internet", 22), laptop);
             return new Hosts(
