@@ -37,6 +37,7 @@ public final class LoopWrites {
     private final Executor threads;
     private final Set<DeviceLog> logs = new HashSet<>();
     private @Nullable Trace trace;
+    private int gaps;
 
     /** The tracepoint, with the positions of its events' fields. */
     private record Trace(KernelTracepoint events, int device, int sector, int count) {}
@@ -72,6 +73,11 @@ public final class LoopWrites {
         DeviceLog log = new DeviceLog();
         logs.add(log);
         return log;
+    }
+
+    /** Returns how often a log has found that it lacks writes. The kernel does not promise every event. */
+    public synchronized int gaps() {
+        return gaps;
     }
 
     private void follow(KernelTracepoint events) {
@@ -184,6 +190,7 @@ public final class LoopWrites {
                 long counted = own == null ? 0 : own.changedSectors();
                 drain();
                 if (own == null || !logs.contains(this) || counted > explainedSectors) {
+                    gaps++;
                     throw new IOException("The kernel's trace lacks some writes.");
                 }
                 return Objects.requireNonNullElseGet(byDevice.remove(own.number()), BlockSet::new);

@@ -8,6 +8,7 @@ import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.IdMappedMount;
 import dev.covey.agent.platform.host.LoopDevices;
 import dev.covey.agent.platform.host.MountedXfs;
+import dev.covey.agent.platform.packages.SupportedProgram;
 import dev.covey.agent.platform.requests.TaskException;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.pki.secretfile.SecretFile;
@@ -207,6 +208,10 @@ public final class VolumeMounts implements VolumeUser {
         }
     }
 
+    LoopWrites writes() {
+        return writes;
+    }
+
     private Optional<LoopWrites.DeviceLog> openLog() {
         try {
             return Optional.of(writes.open());
@@ -257,6 +262,7 @@ public final class VolumeMounts implements VolumeUser {
 
     /** The root directory is open to all, because many images do not run as root. */
     private void format(VolumeItem volume, String label) throws IOException {
+        SupportedProgram.XFSPROGS.requireRecent(programs);
         Path prototype = Files.writeString(Path.of(mountPoint(volume) + ".prototype"), "boot\n0 0\nd--777 0 0\n$\n");
         Path marker = store.records(volume.getCopy()).formatting();
         try {

@@ -28,7 +28,7 @@ final class LiveReplicationTest extends MountedVolumesFixture {
         super(directory);
     }
 
-    @Test
+    @NeedsCompleteTrace
     void onlyTheChangesAreSentAlsoAcrossARestartOfTheGuestAndAReboot() throws IOException {
         Assumptions.assumeTrue(
                 Files.readString(Path.of("/proc/filesystems")).contains("tracefs"), "needs a kernel with tracepoints");
@@ -162,7 +162,7 @@ final class LiveReplicationTest extends MountedVolumesFixture {
         assertThat(inCopies("b/data/$v", "cat moment")).containsExactly("2", "2");
     }
 
-    @Test
+    @NeedsCompleteTrace
     void aVolumeCountsAsUnchangedUntilTheGuestWritesEvenIntoItsCache() throws IOException {
         Assumptions.assumeTrue(
                 Files.readString(Path.of("/proc/filesystems")).contains("tracefs"), "needs a kernel with tracepoints");

@@ -2,10 +2,12 @@ package dev.covey.agent.guests.volumes;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.covey.agent.guests.changes.LoopWrites;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.model.guests.storage.VolumeSpec;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -14,6 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 /** Two workers whose disks have ext4 and lose their unsynced data in a power cut. A guest has the volumes mounted. */
 abstract class MountedVolumesFixture extends ReplicationFixture {
     static final HostPrograms PROGRAMS = new HostPrograms("/usr/bin:/bin").forStorage();
+
+    private final List<LoopWrites> traces = new ArrayList<>();
 
     MountedVolumesFixture(Path directory) throws IOException {
         super(withDisks(directory), VolumeSpec.MIN_FILE_SYSTEM_BYTES);
@@ -40,7 +44,12 @@ abstract class MountedVolumesFixture extends ReplicationFixture {
     void startGuest() throws IOException {
         VolumeMounts mounts = new VolumeMounts(a, programs(), tasks);
         a.register(mounts);
+        traces.add(mounts.writes());
         mounts.whileMounted(volumes(), () -> run("for v in data log; do mount --bind a/mounts/$v $v; done"));
+    }
+
+    boolean traceHadGap() {
+        return traces.stream().anyMatch(trace -> trace.gaps() > 0);
     }
 
     void stopGuest() throws IOException {

@@ -35,8 +35,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups of mounted volumes in a real repository, which build on each other. */
 @Tag("integration")
@@ -78,7 +76,7 @@ final class VolumeBackupTest extends MountedVolumesFixture {
         run("head -c 32M /dev/urandom >data/table; head -c 8M /dev/urandom >log/old; sync -f data log");
     }
 
-    @Test
+    @NeedsCompleteTrace
     void onlyTheChangesAreReadAndNoBackupNeedsAnother() throws Exception {
         backUp();
         run(SCATTERED_WRITES + "; rm log/old; sync -f log; fstrim log");
@@ -104,7 +102,7 @@ final class VolumeBackupTest extends MountedVolumesFixture {
         assertBothWaysRestoreTheVolumes();
     }
 
-    @Test
+    @NeedsCompleteTrace
     void theChangesOfAllVolumesAreFromOneMomentWhileTheGuestWrites() throws Exception {
         FutureTask<String> writer = new FutureTask<>(
                 () -> run(
@@ -149,9 +147,17 @@ final class VolumeBackupTest extends MountedVolumesFixture {
         assertThat(filesOfNewest()).as("after many changes").containsExactly("base.tar");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void theFirstBackupHasWhatIsWrittenWhileItReads(boolean tracked) throws Exception {
+    @NeedsCompleteTrace
+    void theFirstBackupHasWhatIsWrittenWhileItReads() throws Exception {
+        writeDuringTheFirstBackup(true);
+    }
+
+    @Test
+    void theFirstBackupAlsoHasWritesThatNoLogHasSeen() throws Exception {
+        writeDuringTheFirstBackup(false);
+    }
+
+    private void writeDuringTheFirstBackup(boolean tracked) throws Exception {
         meanwhile = () -> {
             if (!tracked) {
                 var _ = a.pathToOverwrite(volumes().getFirst());
@@ -166,7 +172,7 @@ final class VolumeBackupTest extends MountedVolumesFixture {
         assertBothWaysRestoreTheVolumes();
     }
 
-    @Test
+    @NeedsCompleteTrace
     void aComparisonExcusesTrackedWritesAndFindsAnyOther() throws Exception {
         backUp();
         run(SCATTERED_WRITES + "; rm log/old; sync -f log; fstrim log");
@@ -195,7 +201,7 @@ final class VolumeBackupTest extends MountedVolumesFixture {
     }
 
     /** restic then reads the placeholder, whose zeros must never count as a backup. */
-    @Test
+    @NeedsCompleteTrace
     void changesAreRefusedIfTheRepositoryHasLostTheDataBelowThem() throws Exception {
         backUp();
         run("rm \"$(ls -S repository/data/*/* | head -1)\"");
