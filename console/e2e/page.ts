@@ -33,17 +33,24 @@ export async function drag(page: Page, inbound: string, target: string): Promise
     }
     await page.mouse.down();
     await page.mouse.move(to.x - 30, to.y + 10, { steps: 8 });
-    const held = await page.locator(".react-flow__connection").count();
-    if (held > 0) {
-      // The map may have moved since the target was measured.
-      await page.locator(target).hover({ force: true });
+    // The map may have moved since the target was measured.
+    await page.locator(target).hover({ force: true });
+    const accepted = await page
+      .locator(`${target} .connectingto.valid`)
+      .waitFor({ state: "attached", timeout: 10_000 })
+      .then(
+        () => true,
+        () => false,
+      );
+    if (!accepted) {
+      await page.mouse.move(0, 0);
     }
     await page.mouse.up();
-    if (held > 0) {
+    if (accepted) {
       return;
     }
   }
-  throw new Error(`The map never let ${inbound} be taken.`);
+  throw new Error(`The map never accepted ${inbound} at its target.`);
 }
 
 /** The page's horizontal overflow in pixels. Runs in the page. */
