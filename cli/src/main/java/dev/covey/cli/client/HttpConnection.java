@@ -1,5 +1,6 @@
 package dev.covey.cli.client;
 
+import dev.covey.runtime.net.UnixSocket;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

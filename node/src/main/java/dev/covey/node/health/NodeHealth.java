@@ -1,9 +1,9 @@
 package dev.covey.node.health;
 
-import dev.covey.cli.client.UnixSocket;
 import dev.covey.model.ProblemException;
 import dev.covey.model.cluster.nodes.HostAlert;
 import dev.covey.model.json.Json;
+import dev.covey.runtime.net.UnixSocket;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package dev.covey.agent.guests.docker;
 
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
+import dev.covey.runtime.net.UnixSocket;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -117,7 +118,7 @@ final class EngineRequest {
             message.setHeader("Content-Length", 0);
         }
         EngineExchange.Reply reply =
-                new EngineExchange(engine.connect(), silence, cancelled, engine.clock()).send(message);
+                new EngineExchange(new UnixSocket(engine.connect(), silence, cancelled, engine.clock())).send(message);
         if (reply.status() / 100 == 2) {
             return reply;
         }

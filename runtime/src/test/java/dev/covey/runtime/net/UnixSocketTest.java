@@ -1,4 +1,4 @@
-package dev.covey.cli.client;
+package dev.covey.runtime.net;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
