@@ -53,18 +53,28 @@ public final class ContainerUsage implements DiskPressureGuard.Containers {
     private long written(String instance) throws IOException {
         // The engine adds up apparent sizes, which miss the blocks after the end of a file.
         Optional<String> upper = upperDirectory(access.inspect(instance));
-        return upper.isPresent()
-                ? du("-B1", List.of(upper.get()))
-                : access.container("GET", instance, "/json")
-                        .query("size", true)
-                        .json()
-                        .path("SizeRw")
-                        .asLong(0);
+        return upper.isPresent() ? du("-B1", List.of(upper.get())) : reportedBytes(instance);
+    }
+
+    private long reportedBytes(String instance) throws IOException {
+        return access.container("GET", instance, "/json")
+                .query("size", true)
+                .json()
+                .path("SizeRw")
+                .asLong(0);
+    }
+
+    /** Docker's containerd store names no directory, so only the engine can measure a container that is stopped. */
+    private long unseenBytes(String instance, JsonNode container) throws IOException {
+        boolean seen = disks.confines(instance)
+                || upperDirectory(container).isPresent()
+                || container.at("/State/Pid").asLong(0) != 0;
+        return seen ? 0 : reportedBytes(instance);
     }
 
     private static Optional<String> upperDirectory(JsonNode container) {
         return Optional.of(container.at("/GraphDriver/Data/UpperDir").asString(""))
-                .filter(path -> new File(path).canRead());
+                .filter(path -> !path.isEmpty() && new File(path).canRead());
     }
 
     @Override
@@ -92,13 +102,16 @@ public final class ContainerUsage implements DiskPressureGuard.Containers {
 
     /** Returns the bytes that a copy of a container's files takes, its image's {@code VOLUME}s included. */
     long copiedBytes(String instance) throws InstanceException {
-        return access.call(
-                "to measure the container's files", docker -> apparentBytes(paths(instance, docker.inspect(instance))));
+        return access.call("to measure the container's files", docker -> {
+            JsonNode container = docker.inspect(instance);
+            return apparentBytes(paths(instance, container)) + unseenBytes(instance, container);
+        });
     }
 
     /** Returns the bytes that a copy of what a container has added to its root directory takes. */
     long copiedRootBytes(String instance) throws IOException {
-        return apparentBytes(List.of(root(access.inspect(instance))));
+        JsonNode container = access.inspect(instance);
+        return apparentBytes(List.of(root(container))) + unseenBytes(instance, container);
     }
 
     /** A copy fills the holes of sparse files. Their sum can exceed 64 bits, and du then prints a word. */
@@ -134,7 +147,8 @@ public final class ContainerUsage implements DiskPressureGuard.Containers {
         long deleted = pid == 0 || disks.confines(instance)
                 ? 0
                 : deletedBytes(container.required("Id").asString());
-        return new DiskPressureGuard.Amount(du("-B1", paths) + deleted, du("--inodes", paths));
+        return new DiskPressureGuard.Amount(
+                du("-B1", paths) + deleted + unseenBytes(instance, container), du("--inodes", paths));
     }
 
     /** Returns the files that the engine has generated for a container, and has mounted writable. */
@@ -241,6 +255,7 @@ public final class ContainerUsage implements DiskPressureGuard.Containers {
 
     /** Returns the disk space of a container's own files, with the engine's volumes. */
     long ownBytes(String instance) throws IOException {
-        return du("-B1", paths(instance, access.inspect(instance)));
+        JsonNode container = access.inspect(instance);
+        return du("-B1", paths(instance, container)) + unseenBytes(instance, container);
     }
 }

@@ -2,6 +2,8 @@ package dev.covey.agent.guests.docker;
 
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.packages.ProgramVersion;
+import dev.covey.agent.platform.packages.SupportedProgram;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.blob.DiskReserve;
 import dev.covey.runtime.time.Clock;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -31,7 +34,7 @@ final class DockerConnection {
     private final Connector engine;
     private final Clock clock;
     private final ExecMonitors monitors = new ExecMonitors();
-    private @Nullable Path storage;
+    private @Nullable EngineDirectories directories;
 
     /** Opens connections to an engine's socket. */
     @FunctionalInterface
@@ -159,8 +162,9 @@ final class DockerConnection {
      */
     boolean isPodman() throws IOException {
         String version = request("GET", "/_ping").responseHeader("Libpod-Api-Version");
-        if (version.matches("[0-3]\\..*")) {
-            throw new IOException("this worker needs Podman 4 or later, or Docker");
+        Optional<String> outdated = ProgramVersion.in(version).flatMap(SupportedProgram.PODMAN::objection);
+        if (outdated.isPresent()) {
+            throw new IOException(outdated.get());
         }
         return !version.isEmpty();
     }
@@ -212,18 +216,16 @@ final class DockerConnection {
         request("DELETE", "/images/" + image).send();
     }
 
-    /**
-     * Returns the directory of the engine's images and containers; empty if this process cannot see it. It follows from
-     * a volume's path, because a request for /info has the side effect that {@link #isPodman} describes.
-     */
-    synchronized Optional<Path> storageDirectory() throws IOException {
-        if (storage == null) {
-            JsonNode volume = request("POST", "/volumes/create").body(Map.of()).json();
-            request("DELETE", "/volumes/" + volume.required("Name").asString()).send();
-            storage = Path.of(volume.required("Mountpoint").asString(), "../../..")
-                    .normalize();
+    /** Returns the directory of the engine's images and containers; empty if this process cannot see it. */
+    Optional<Path> storageDirectory() throws IOException {
+        return Optional.of(directories().layers()).filter(Files::isDirectory);
+    }
+
+    private synchronized EngineDirectories directories() throws IOException {
+        if (directories == null) {
+            directories = EngineDirectories.of(this, HostPrograms.system());
         }
-        return Optional.of(storage).filter(Files::isDirectory);
+        return directories;
     }
 
     /**
@@ -274,11 +276,11 @@ final class DockerConnection {
 
     /** Makes the engine's images and containers survive a power cut, if this process can open their directory. */
     void syncStorage() throws IOException {
-        Optional<Path> disk = storageDirectory().filter(Files::isReadable);
-        if (disk.isPresent()) {
-            HostPrograms.system()
-                    .forStorage()
-                    .output("sync", "--file-system", disk.get().toString());
+        for (Path disk :
+                new TreeSet<>(List.of(directories().layers(), directories().volumes()))) {
+            if (Files.isReadable(disk)) {
+                HostPrograms.system().forStorage().output("sync", "--file-system", disk.toString());
+            }
         }
     }
 

@@ -133,6 +133,7 @@ public final class DockerEngine implements InstanceEngine {
                 storage.directory().resolveSibling(ENGINE_RECORD),
                 environment,
                 new PodmanService(socket, programs, clock),
+                programs,
                 applied::hasAny);
         this.access = new DockerConnection(choice, clock);
         this.logs = new LogCollector(logs, access, applied);

@@ -79,7 +79,8 @@ record DockerOperations(
     /** Returns empty if the container is gone. */
     private static Optional<Boolean> isRunning(DockerConnection docker, String instance) throws IOException {
         try {
-            return Optional.of(docker.inspect(instance).at("/State/Running").asBoolean(false));
+            return Optional.of(ContainerStates.hasProcesses(
+                    docker.inspect(instance).at("/State/Status").asString("")));
         } catch (EngineRequest.Refused e) {
             rethrowUnlessDeleted(e);
             return Optional.empty();

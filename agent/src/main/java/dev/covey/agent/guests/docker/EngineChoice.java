@@ -2,6 +2,8 @@ package dev.covey.agent.guests.docker;
 
 import dev.covey.agent.guests.docker.DockerConnection.Listed;
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.packages.InstalledVersion;
+import dev.covey.agent.platform.packages.SupportedProgram;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.time.Clock;
@@ -48,6 +50,8 @@ public final class EngineChoice implements DockerConnection.Connector {
     private final Path record;
     private final Optional<Path> given;
     private final PodmanService podman;
+    private final InstalledVersion podmanProgram;
+    private final InstalledVersion dockerProgram;
     private final BooleanSupplier hasContainers;
     private volatile Optional<Engine> chosen = Optional.empty();
 
@@ -62,7 +66,10 @@ public final class EngineChoice implements DockerConnection.Connector {
             Path record,
             Map<String, String> environment,
             PodmanService podman,
+            HostPrograms programs,
             BooleanSupplier hasContainers) {
+        this.podmanProgram = new InstalledVersion(SupportedProgram.PODMAN, programs);
+        this.dockerProgram = new InstalledVersion(SupportedProgram.DOCKER, programs);
         this.node = node;
         this.record = record;
         this.given = Optional.ofNullable(environment.get(VARIABLE))
@@ -142,8 +149,15 @@ public final class EngineChoice implements DockerConnection.Connector {
         return engine == Engine.PODMAN ? podman.isInstalled() : Files.exists(DOCKER_SOCKET);
     }
 
+    private Optional<String> objection(Engine engine) {
+        return (engine == Engine.PODMAN ? podmanProgram : dockerProgram).objection();
+    }
+
+    /** Leaves out an engine that is too old. */
     private List<Engine> installed() {
-        return Stream.of(Engine.values()).filter(this::isInstalled).toList();
+        return Stream.of(Engine.values())
+                .filter(each -> isInstalled(each) && objection(each).isEmpty())
+                .toList();
     }
 
     /** Returns the recorded engine, unless it is gone and had nothing of this node. */
@@ -185,8 +199,9 @@ public final class EngineChoice implements DockerConnection.Connector {
     }
 
     private Engine firstThatWorks() throws IOException {
-        IOException failure =
-                new IOException("this worker has neither Podman nor Docker; run 'covey node prepare NODE'");
+        IOException failure = new IOException(objection(Engine.DOCKER)
+                .or(() -> objection(Engine.PODMAN))
+                .orElse("this worker has neither Podman nor Docker; run 'covey node prepare NODE'"));
         for (Engine engine : installed()) {
             try {
                 var _ = new DockerConnection(() -> connect(engine), Clock.system()).isPodman();

@@ -129,8 +129,10 @@ public final class LogCollector implements StepLoop.Step {
         try {
             JsonNode inspected = docker.inspect(instance);
             Watched known = watched.get(instance);
-            if (known == null
-                    || !known.container.equals(inspected.required("Id").asString())) {
+            // Docker names the file only from the container's first start on.
+            if (!inspected.path("LogPath").asString("").isEmpty()
+                    && (known == null
+                            || !known.container.equals(inspected.required("Id").asString()))) {
                 release(instance);
                 watched.put(
                         instance,

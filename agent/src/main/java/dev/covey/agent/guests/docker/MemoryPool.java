@@ -131,9 +131,10 @@ public final class MemoryPool implements StepLoop.Step {
     private long limit(Path file, long usedBytes, long reservedBytes) {
         String text = KernelFiles.read(file).strip();
         long present = text.matches("[0-9]+") ? Long.parseLong(text) : Long.MAX_VALUE;
+        long floor = Math.max(usedBytes, ControlGroups.lowestHarmlessLimit(file));
         long wanted = Math.max(
                 Math.max(reservedBytes, MemoryBudget.leftForContainers(proc, usedBytes)),
-                Math.min(present, usedBytes + usedBytes / 16));
+                Math.min(present, floor + floor / 16));
         if (Math.abs(wanted - present) > wanted / 64) {
             write(file, wanted);
         }

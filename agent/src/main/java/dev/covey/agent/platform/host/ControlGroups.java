@@ -1,5 +1,6 @@
 package dev.covey.agent.platform.host;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -7,6 +8,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -41,7 +43,7 @@ public final class ControlGroups {
      * A container's resource usage.
      *
      * @param cpuNanos CPU time since it started
-     * @param memoryBytes current memory usage
+     * @param memoryBytes in use now, without idle cache, as the engines count it
      */
     public record Usage(long cpuNanos, long memoryBytes) {}
 
@@ -51,15 +53,40 @@ public final class ControlGroups {
             if (Files.exists(root.resolve("cgroup.controllers"))) {
                 Path group = group(root, container);
                 Path memory = group.resolve("memory.current"); // the controller may be off
-                return Optional.of(
-                        new Usage(cpuMicros(group) * NANOS_PER_MICRO, Files.exists(memory) ? number(memory) : 0));
+                return Optional.of(new Usage(
+                        cpuMicros(group) * NANOS_PER_MICRO,
+                        Files.exists(memory) ? withoutIdleCache(memory, "inactive_file") : 0));
             }
             return Optional.of(new Usage(
                     number(group(root.resolve("cpuacct"), container).resolve("cpuacct.usage")),
-                    number(group(root.resolve("memory"), container).resolve("memory.usage_in_bytes"))));
+                    withoutIdleCache(
+                            group(root.resolve("memory"), container).resolve("memory.usage_in_bytes"),
+                            "total_inactive_file")));
         } catch (IOException e) {
             forget(container);
             return Optional.empty();
+        }
+    }
+
+    private static long withoutIdleCache(Path usage, String... counters) throws IOException {
+        String stat = "\n" + KernelFiles.read(usage.resolveSibling("memory.stat"));
+        long cache = Stream.of(counters)
+                .mapToLong(
+                        name -> KernelFiles.numberAfter(stat, "\n" + name + " ").orElse(0))
+                .sum();
+        return Math.max(0, number(usage) - cache);
+    }
+
+    /**
+     * Returns the lowest value of a {@link #sharedMemoryLimit} that kills nothing. Version 2 also counts the kernel's
+     * memory, and kills to reach a limit; version 1 refuses it, so this is 0 there.
+     */
+    public static long lowestHarmlessLimit(Path limit) {
+        try {
+            return withoutIdleCache(
+                    limit.resolveSibling("memory.current"), "active_file", "inactive_file", "slab_reclaimable");
+        } catch (IOException e) {
+            return 0;
         }
     }
 
@@ -87,11 +114,28 @@ public final class ControlGroups {
 
     /** Returns the ids of a container's threads, up to a bound. */
     public List<String> threads(String container) {
-        // Under systemd, crun puts the processes into the subgroup "container".
-        return Stream.of("tasks", "cgroup.threads", "container/cgroup.threads")
-                .flatMap(file -> cpuFile(container, file).lines())
+        return members("cpu", container, Files.exists(root.resolve("cgroup.controllers")) ? "cgroup.threads" : "tasks");
+    }
+
+    private List<String> members(String controller, String container, String list) {
+        try {
+            return members(group(hierarchy(controller), container), list, MAX_DEPTH)
+                    .limit(MAX_THREADS)
+                    .toList();
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    /** crun and a container's own systemd move all processes into subgroups. */
+    private static Stream<String> members(Path group, String list, int depth) {
+        String own = KernelFiles.read(group.resolve(list));
+        if (!own.isEmpty() || depth == 0) {
+            return own.lines();
+        }
+        return Stream.of(Objects.requireNonNullElse(group.toFile().listFiles(File::isDirectory), new File[0]))
                 .limit(MAX_THREADS)
-                .toList();
+                .flatMap(child -> members(child.toPath(), list, depth - 1));
     }
 
     /**
@@ -151,10 +195,7 @@ public final class ControlGroups {
 
     /** Returns the ids of a container's processes, up to a bound. */
     public List<String> processes(String container) {
-        return Stream.of("cgroup.procs", "container/cgroup.procs")
-                .flatMap(file -> memoryFile(container, file).lines())
-                .limit(MAX_THREADS)
-                .toList();
+        return members("memory", container, "cgroup.procs");
     }
 
     /** Returns the file with the memory limit of the group above a running container's, if that has this name. */

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -164,6 +165,44 @@ abstract class ContainerEngineConformance {
         int code = engine().operations(tasks).run(instance, command, _ -> InputStream.nullInputStream(), out);
         assertThat(code).as(out.text()).isZero();
         return out.text();
+    }
+
+    @Test
+    void aContainerRunsUntilItsShutdownHasEnded() throws Exception {
+        start(instance(
+                        "slow",
+                        "trap 'touch /app/asked' TERM; touch /app/ready; until [ -e /app/go ]; do sleep 0.2; done")
+                .build());
+        run("slow", "until [ -e /app/ready ]; do sleep 0.1; done");
+        long pid = engine().roots()
+                .access()
+                .call(
+                        "to inspect",
+                        docker -> docker.inspect("slow").at("/State/Pid").asLong());
+        Path files = Path.of("/proc/%d/root/app".formatted(pid));
+        FutureTask<Boolean> stop = new FutureTask<>(() -> {
+            engine().stop("slow", 200);
+            return true;
+        });
+        tasks.execute(stop);
+        await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(files.resolve("asked")));
+        boolean running =
+                Objects.requireNonNull(engine().containers().get("slow")).running();
+        Files.createFile(files.resolve("go"));
+        assertThat(stop.get()).isTrue();
+        assertThat(running).isTrue();
+    }
+
+    @Test
+    void aStoppedContainerIsMeasuredOnTheDiskThatHasItsFiles() throws Exception {
+        start(instance("full", IDLE).build());
+        run("full", "head -c 20000000 /dev/urandom >/app/written");
+        engine().stop("full", 1);
+        assertThat(engine().usage().copiedBytes("full")).isGreaterThan(20_000_000);
+        assertThat(engine().usage().measure()).extractingByKey("full").matches(amount -> amount.bytes() > 20_000_000);
+        assertThat(PROGRAMS.output(
+                        "find", engine().usage().directory().orElseThrow().toString(), "-name", "written"))
+                .isNotEmpty();
     }
 
     @Test
@@ -443,7 +482,12 @@ abstract class ContainerEngineConformance {
             changes.beforeExport();
             engine().roots().export("here", root);
             changes.afterExport(root);
-            assertThat(changes.changedBytes()).isZero();
+            changes.writeChangedFiles(layer);
+            assertThat(changes.outdated())
+                    .as("Docker 28 touches /etc in an export")
+                    .isSubsetOf("etc");
+            assertThat(changes.changedBytes())
+                    .isEqualTo(4096L * changes.outdated().size());
             run("here", """
                     cd /app; rm -r gone old /data/pid; echo file >old; chmod 4711 mode; chown 5:6 /bin/tool /data/seed
                     mv a c; mv b a; mv c b; echo new >new; ln new link; ln -s /etc/shadow out; mkfifo pipe; echo 2 >é
