@@ -36,6 +36,8 @@ jobs:
           - test --long --shard=16
           - test --long --shard=17
           - test --long --shard=18
+          - test --long --shard=19
+          - test --long --shard=20
           # Each run has a new seed, and prints it.
           - chaos --minutes 120
           - fuzz 10m

@@ -24,8 +24,8 @@ install_test_packages() {
     is_root || say "Tests that need root are skipped."
     have dpkg-query || { say "not Debian or Ubuntu: tests use what is installed" && return 0; }
     # Large, and only needed to see that instances run with it as they do with Podman.
-    [[ ! $classes =~ \.(Docker|DockerEngine|FirewallServices)Test ]] || have dockerd ||
-        packages+=(docker.io)
+    [[ ! $classes =~ \.(Docker|DockerEngine|FirewallServices)Test || -n ${suite:-} ]] ||
+        have dockerd || packages+=(docker.io)
     [[ $classes != *.PastedLineTest* ]] || packages+=("${cloud_init_packages[@]}")
     # The headless shell needs half the processor time, but not every distribution has it.
     grep -qsx ID=debian /etc/os-release || browser=chromium

@@ -14,7 +14,7 @@ shellcheck_all=(shellcheck -a -x covey dev mvnw .ci/run tools/{gates,site}
     tools/package/{try-package,debian/{activate,launcher,postinst,prerm,postrm}}
     e2e/src/test/resources/dev/covey/e2e/acceptance/{guests/block-storage,clients/table-data}.sh
     e2e/src/test/resources/dev/covey/e2e/acceptance/every-kind.sh
-    tools/test/{storage-guest,guest/build} "$root"/tools/test/guest/tiny/*.sh)
+    tools/test/{storage-guest,with-suite,guest/build} "$root"/tools/test/guest/tiny/*.sh)
 
 # Maven's arguments to compile the program and its tests and to write down their class paths.
 build_for_tests=(-T1C -DskipTests package dependency:build-classpath
@@ -61,7 +61,7 @@ junit_job() {
     [[ $job != scenarios/* ]] || compiler=(-XX:TieredStopAtLevel=4 "@$jit-master.options")
     # Thousands of random stories run long enough to gain from the optimizing compiler.
     [[ $job != scenarios/* || $long = no ]] || compiler=(-XX:TieredStopAtLevel=4)
-    run_tests "$job" "$module" \
+    run_tests "$job" "$module" ${suite:+"$root/tools/test/with-suite" "$suite"} \
         "$JAVA_HOME/bin/java" "@$root/tools/test/jvm.options" "${compiler[@]}" -ea \
         -Dcovey.root="$root" -Dcovey.etcd="$etcd" "${system[@]}" "${properties[@]}" \
         -Dcovey.cache="$(cache_dir)" -Dcovey.logs="$results/$job/nodes" \
@@ -222,8 +222,8 @@ need_heat() {
     start_heat || { fail_job build/heat "Heat did not start: see build/heat/run." && return 1; }
 }
 
-# Sets $all, $long, $heat, $coverage, $since, $properties and $chosen, the names of layers and
-# classes.
+# Sets $all, $long, $heat, $coverage, $since, $suite, $properties and $chosen, the names of layers
+# and classes.
 parse_test_arguments() {
     local word words
     for word; do
@@ -236,6 +236,7 @@ parse_test_arguments() {
                 [ ${#words[@]} != 0 ] || die "Write --shard=N with an N from tools/test/shards.txt."
                 parse_test_arguments --long "${words[@]}"
                 ;;
+            --suite=?*) suite=${word#*=} ;;
             --coverage) coverage=yes ;;
             --changed) since=origin/main ;;
             --changed=?*) since=${word#*=} ;;
@@ -280,7 +281,7 @@ next_tier() {
 dev_test() {
     local all=no long=no heat=no coverage=no since='' properties=() chosen=() changed=() layers=()
     local excluded_tags=bench files classes progress slots=${COVEY_TEST_SLOTS:-$(job_slots 1)}
-    local most_slots=${COVEY_TEST_SLOTS:-$(job_slots 2)}
+    local suite='' most_slots=${COVEY_TEST_SLOTS:-$(job_slots 2)}
     [[ $slots =~ ^[1-9][0-9]*$ ]] || die "COVEY_TEST_SLOTS must be 1 or more, not $slots."
     parse_test_arguments "$@"
     choose_tiers

@@ -147,8 +147,9 @@ class JoinCommand implements Runnable {
     /** The node works without them, so a failure is only reported. */
     private void installPackages(DataDirectory directory, NodeFile node) {
         HostPrograms programs = HostPrograms.system();
-        if (SystemPackages.missing(programs, ProgramSet.forPurposes(NodePurpose.ALL))
-                .isEmpty()) {
+        List<ProgramSet> all = ProgramSet.forPurposes(NodePurpose.ALL);
+        if (SystemPackages.missing(programs, all).isEmpty()
+                && SystemPackages.outdated(programs, all).isEmpty()) {
             return;
         }
         try {

@@ -3,6 +3,7 @@ package dev.covey.node.doctor;
 import dev.covey.agent.guests.network.wireguard.WireGuardDriver;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.KernelFiles;
+import dev.covey.agent.platform.packages.InstalledVersion;
 import dev.covey.agent.platform.packages.SystemPackages;
 import dev.covey.cli.api.Api;
 import dev.covey.model.PluralForms;
@@ -51,6 +52,7 @@ public record WorkerChecks(NodeFile node, HostPrograms programs, Clock clock) {
             }
             findings.add(optional(ProgramSet.BACKUPS, "backups of instances"));
         }
+        purposes.ifPresent(own -> findings.addAll(versions(own)));
         tunnel().ifPresent(findings::add);
         selinux().ifPresent(findings::add);
         return findings;
@@ -68,6 +70,26 @@ public record WorkerChecks(NodeFile node, HostPrograms programs, Clock clock) {
                         "programs",
                         "installed for " + sets.stream().map(ProgramSet::word).collect(Collectors.joining(", ")))
                 : CheckResult.warn("programs", "missing: " + SystemPackages.names(missing), "Run " + prepare("") + ".");
+    }
+
+    private List<CheckResult> versions(List<NodePurpose> purposes) {
+        List<ProgramSet> sets = new ArrayList<>(ProgramSet.forPurposes(purposes));
+        if (purposes.contains(NodePurpose.INSTANCES)) {
+            sets.addAll(List.of(ProgramSet.MACHINES, ProgramSet.BACKUPS));
+        }
+        List<CheckResult> findings = new ArrayList<>();
+        List<String> usable = new ArrayList<>();
+        for (InstalledVersion program : SystemPackages.versioned(programs, sets)) {
+            program.description()
+                    .ifPresent(found -> program.objection()
+                            .ifPresentOrElse(
+                                    why -> findings.add(CheckResult.warn("versions", found + " is not used", why)),
+                                    () -> usable.add(found)));
+        }
+        if (!usable.isEmpty()) {
+            findings.add(CheckResult.ok("versions", String.join(", ", usable)));
+        }
+        return findings;
     }
 
     /** Many workers never need these. */

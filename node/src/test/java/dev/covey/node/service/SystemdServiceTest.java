@@ -46,6 +46,13 @@ final class SystemdServiceTest {
         assertThat(verified(odd)).isEmpty();
     }
 
+    /** systemd cannot filter that call's arguments, so these settings refuse all of it. Newer tar needs it. */
+    @Test
+    void noSettingBlocksOpenat2() throws IOException {
+        assertThat(SystemdService.text(home, Path.of("/var/lib/covey")).lines())
+                .noneMatch(line -> line.matches("(RestrictSUIDSGID|DynamicUser|SystemCallFilter)=.*"));
+    }
+
     /** What {@code systemd-analyze} has to say about the unit. */
     private String verified(Path data) throws IOException, InterruptedException {
         Path unit = work.resolve("covey.service");

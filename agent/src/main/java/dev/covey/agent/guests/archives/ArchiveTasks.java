@@ -9,6 +9,7 @@ import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.packages.PackageInstaller;
+import dev.covey.agent.platform.packages.SupportedProgram;
 import dev.covey.agent.platform.requests.NodeReplyStream;
 import dev.covey.agent.platform.requests.NodeTask;
 import dev.covey.model.cluster.nodes.ProgramSet;
@@ -93,7 +94,8 @@ public record ArchiveTasks(
         return new ArchiveWorkspace(Files.createTempDirectory(parent, ""), programs, tasks, abandon);
     }
 
-    private ResticRepository repository(RepositoryAccess access, ArchiveWorkspace work) {
+    private ResticRepository repository(RepositoryAccess access, ArchiveWorkspace work) throws IOException {
+        SupportedProgram.RESTIC.requireRecent(programs);
         return new ResticRepository(new ResticProgram(access, work, directory.resolve("cache"), clock));
     }
 

@@ -48,9 +48,17 @@ public record PackageInstaller(HostPrograms programs, Consumer<String> log) {
     /**
      * Installs what is missing for these sets.
      *
-     * @throws IOException with a message for users
+     * @throws IOException with a message for users, also if a program is too old
      */
     public void install(Collection<ProgramSet> sets) throws IOException {
+        installMissing(sets);
+        List<String> outdated = SystemPackages.outdated(programs, sets);
+        if (!outdated.isEmpty()) {
+            throw new IOException(String.join(" ", outdated));
+        }
+    }
+
+    private void installMissing(Collection<ProgramSet> sets) throws IOException {
         if (HostPrograms.isRoot() && Files.exists(DPKG_JOURNAL)) {
             finishEarlierInstallation();
         }

@@ -24,7 +24,11 @@ public final class SystemPackages {
         }
     }
 
+    private static final Path DOCKER_SOCKET = Path.of("/run/docker.sock");
     private static final Requirement NFT = new Requirement("nft", "nftables");
+    /** For the daemons' sandbox. Debian 14 has moved it out of the base system. */
+    private static final Requirement PIVOT = new Requirement("pivot_root", "util-linux-extra", "util-linux");
+
     private static final Requirement IP = new Requirement("ip", "iproute2", "iproute");
     private static final Requirement WG = new Requirement("wg", "wireguard-tools");
     private static final Requirement WG_GO = new Requirement("wireguard-go", "wireguard-go", "kernel-modules");
@@ -38,14 +42,25 @@ public final class SystemPackages {
 
     private static List<Requirement> of(ProgramSet set) {
         return switch (set) {
-            case VPN -> List.of(NFT);
+            case VPN -> List.of(NFT, PIVOT);
             case INSTANCES ->
-                List.of(NFT, IP, PODMAN, INIT, WG, WG_GO, DNSMASQ, CONNTRACK, new Requirement("mkfs.xfs", "xfsprogs"));
+                List.of(
+                        NFT,
+                        PIVOT,
+                        IP,
+                        PODMAN,
+                        INIT,
+                        WG,
+                        WG_GO,
+                        DNSMASQ,
+                        CONNTRACK,
+                        new Requirement("mkfs.xfs", "xfsprogs"));
             case BALANCER ->
-                List.of(NFT, new Requirement("haproxy", "haproxy"), new Requirement("keepalived", "keepalived"));
+                List.of(NFT, PIVOT, new Requirement("haproxy", "haproxy"), new Requirement("keepalived", "keepalived"));
             case MACHINES ->
                 List.of(
                         NFT,
+                        PIVOT,
                         IP,
                         new Requirement("qemu-system-x86_64", "qemu-system-x86 ovmf", "qemu-system-x86 edk2-ovmf"),
                         new Requirement("qemu-img", "qemu-utils", "qemu-img"),
@@ -65,6 +80,31 @@ public final class SystemPackages {
                 .toList();
     }
 
+    /**
+     * Returns the programs of these sets whose versions matter. Docker takes the place of a Podman that is unusable.
+     */
+    public static List<InstalledVersion> versioned(HostPrograms programs, Collection<ProgramSet> sets) {
+        return sets.stream()
+                .flatMap(set -> of(set).stream())
+                .flatMap(needed -> Stream.of(SupportedProgram.values())
+                        .filter(each -> each.command().getFirst().equals(needed.program())))
+                .map(each -> {
+                    var own = new InstalledVersion(each, programs);
+                    boolean replaced = each == SupportedProgram.PODMAN
+                            && Files.exists(DOCKER_SOCKET)
+                            && (own.version().isEmpty() || own.objection().isPresent());
+                    return replaced ? new InstalledVersion(SupportedProgram.DOCKER, programs) : own;
+                })
+                .toList();
+    }
+
+    /** Returns a sentence with the remedy for each program of these sets that is too old. */
+    public static List<String> outdated(HostPrograms programs, Collection<ProgramSet> sets) {
+        return versioned(programs, sets).stream()
+                .flatMap(each -> each.objection().stream())
+                .toList();
+    }
+
     /** Returns the names of missing programs, separated by commas. */
     public static String names(List<Requirement> missing) {
         return missing.stream().map(Requirement::program).collect(Collectors.joining(", "));
@@ -77,7 +117,7 @@ public final class SystemPackages {
 
     private static boolean isMet(HostPrograms programs, Requirement requirement) {
         return programs.find(requirement.program()).isPresent()
-                || (Set.of(PODMAN, INIT).contains(requirement) && Files.exists(Path.of("/run/docker.sock")))
+                || (Set.of(PODMAN, INIT).contains(requirement) && Files.exists(DOCKER_SOCKET))
                 || (requirement.equals(INIT) && Files.exists(Path.of("/usr/libexec/podman/catatonit")))
                 || (requirement.equals(WG_GO) && kernelHasWireGuard(programs));
     }

@@ -7,6 +7,10 @@ shift 2
 root=$directory/root
 mkdir -p "$root"
 umask 022
+command -v pivot_root >/dev/null || {
+    echo "pivot_root is missing. Install util-linux-extra, as 'covey node prepare' does." >&2
+    exit 1
+}
 
 # expose PATH MODE: mounts a file or directory at the same path in the new root.
 expose() {

@@ -128,6 +128,30 @@ final class ResticRepositoryTest {
         }
     }
 
+    /** Since restic 0.17, tagging a backup needs the exclusive lock. */
+    @Test
+    @Tag("long")
+    void theLockOfAKilledBackupFailsNoLaterOne(@TempDir Path directory) throws Exception {
+        Assumptions.assumeTrue(PROGRAMS.find("restic").isPresent(), "needs restic");
+        RepositoryAccess access = accessIn(directory);
+        try (TaskRunner tasks = new TaskRunner("test")) {
+            var repository = repository(access, directory, tasks, InstantSource.system());
+            repository.open();
+            var backup = new ProcessBuilder("restic", "--no-cache", "backup", "--stdin");
+            backup.environment().put("RESTIC_REPOSITORY", access.getLocation());
+            backup.environment().put("RESTIC_PASSWORD", access.getPassphrase());
+            Process killed = backup.start();
+            try {
+                await().atMost(Duration.ofMinutes(1))
+                        .until(() -> !repository.restic().removeAbandonedLocks());
+            } finally {
+                killed.destroyForcibly().waitFor();
+            }
+            repository.save(backup("next"), new ByteArrayInputStream(new byte[] {1}));
+            assertThat(repository.read("next")).hasBinaryContent(new byte[] {1});
+        }
+    }
+
     private static RepositoryAccess accessIn(Path directory) {
         return RepositoryAccess.newBuilder()
                 .setLocation(directory.resolve("repository").toString())

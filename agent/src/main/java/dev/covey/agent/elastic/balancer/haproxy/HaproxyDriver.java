@@ -3,6 +3,8 @@ package dev.covey.agent.elastic.balancer.haproxy;
 import dev.covey.agent.elastic.balancer.LoadBalancerDriver;
 import dev.covey.agent.elastic.balancer.LoadBalancerException;
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.packages.InstalledVersion;
+import dev.covey.agent.platform.packages.SupportedProgram;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.BalancerTraffic;
@@ -32,6 +34,7 @@ public final class HaproxyDriver implements LoadBalancerDriver {
 
     private final Path directory;
     private final HostPrograms programs;
+    private final InstalledVersion installed;
     private final Clock clock;
     private final Map<String, HaproxyLoadBalancer> processes = new ConcurrentHashMap<>();
     private final SharedHaproxy shared;
@@ -46,13 +49,14 @@ public final class HaproxyDriver implements LoadBalancerDriver {
     public HaproxyDriver(Path directory, Map<String, String> environment, Clock clock) {
         this.directory = directory;
         this.programs = new HostPrograms(environment.getOrDefault("PATH", ""));
+        this.installed = new InstalledVersion(SupportedProgram.HAPROXY, programs);
         this.clock = clock;
         this.shared = new SharedHaproxy(() -> program().orElse(Path.of("")), directory.resolve(SHARED), clock);
     }
 
     /** Looks each time, because HAProxy may be installed while the agent runs. */
     private Optional<Path> program() {
-        return programs.find("haproxy");
+        return programs.find("haproxy").filter(_ -> installed.objection().isEmpty());
     }
 
     @Override
@@ -131,8 +135,9 @@ public final class HaproxyDriver implements LoadBalancerDriver {
 
     private HaproxyLoadBalancer front(String balancer) throws LoadBalancerException {
         Path haproxy = program()
-                .orElseThrow(() -> new LoadBalancerException(
-                        "This worker has no HAProxy. Install the haproxy package with 'covey node prepare'."));
+                .orElseThrow(() -> new LoadBalancerException(installed
+                        .objection()
+                        .orElse("This worker has no HAProxy. Install the haproxy package with 'covey node prepare'.")));
         return processes.computeIfAbsent(
                 balancer, id -> new HaproxyLoadBalancer(haproxy, directory.resolve(id), clock));
     }
