@@ -34,8 +34,8 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
     void plug(VirtualHardware hardware, InstanceItem instance) throws IOException {
         Set<String> present = present();
         List<String> nodes = new BlockJobs(machine, monitor).nodes();
-        for (int socket = hardware.boot().cpus(); socket < hardware.cpus(); socket++) {
-            if (!present.contains("cpu" + socket)) {
+        for (int cpu = hardware.boot().cpus(); cpu < hardware.cpus(); cpu++) {
+            if (!present.contains("cpu" + cpu)) {
                 String type = monitor.run("query-hotpluggable-cpus")
                         .path(0)
                         .path("type")
@@ -43,13 +43,13 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
                 monitor.run(
                         "device_add",
                         "id",
-                        "cpu" + socket,
+                        "cpu" + cpu,
                         "driver",
                         type,
                         "socket-id",
-                        socket,
+                        hardware.boot().oneSocket() ? 0 : cpu,
                         "core-id",
-                        0,
+                        hardware.boot().oneSocket() ? cpu : 0,
                         "thread-id",
                         0);
             }

@@ -5,6 +5,8 @@ import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.logs.LogSource;
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.packages.InstalledVersion;
+import dev.covey.agent.platform.packages.SupportedProgram;
 import dev.covey.agent.platform.packages.SystemPackages;
 import dev.covey.model.ProblemException;
 import dev.covey.model.cluster.nodes.ProgramSet;
@@ -59,6 +61,7 @@ public final class QemuEngine implements InstanceEngine {
     private final Map<String, QemuMachine> machines = new ConcurrentHashMap<>();
     private Optional<QemuInstallation> installation = Optional.empty();
     private long probedVersion;
+    private Optional<String> outdated = Optional.empty();
 
     /** Creates the engine and finds the machines that an earlier agent left. */
     public QemuEngine(QemuHost host) {
@@ -108,7 +111,10 @@ public final class QemuEngine implements InstanceEngine {
                 : 0;
         if (version != probedVersion) {
             try {
-                installation = possible ? Optional.of(QemuInstallation.probe(host.programs())) : Optional.empty();
+                outdated = new InstalledVersion(SupportedProgram.QEMU, host.programs()).objection();
+                installation = possible && outdated.isEmpty()
+                        ? Optional.of(QemuInstallation.probe(host.programs()))
+                        : Optional.empty();
                 probedVersion = version;
             } catch (IOException e) {
                 LOG.warn("cannot run virtual machines: {}", e.getMessage());
@@ -117,11 +123,12 @@ public final class QemuEngine implements InstanceEngine {
         return installation;
     }
 
-    QemuInstallation requireInstallation() throws IOException {
+    synchronized QemuInstallation requireInstallation() throws IOException {
         return installation()
                 .orElseThrow(
                         () -> new IOException(
-                                "This worker cannot run virtual machines. It needs root and QEMU: run 'covey node prepare NODE --for machines'."));
+                                outdated.orElse(
+                                        "This worker cannot run virtual machines. It needs root and QEMU: run 'covey node prepare NODE --for machines'.")));
     }
 
     /** Returns what this worker offers to virtual machines; empty if it cannot run any. */
@@ -133,6 +140,8 @@ public final class QemuEngine implements InstanceEngine {
                         .setAccelerator(qemu.accelerator())
                         .setVersion(qemu.version())
                         .setCpuModel(qemu.cpuModel())
+                        .setCpuVendor(qemu.vendor())
+                        .addAllCpuProtections(qemu.protections())
                         .setUefi(QemuInstallation.hasUefi())
                         .addAllBridges(Stream.of(devices)
                                 .map(File::getName)

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -23,8 +24,17 @@ import tools.jackson.databind.JsonNode;
  * @param accelerator {@code kvm} where it works, else {@code tcg}, which emulates the processor
  * @param cpuModel the best portable model
  * @param hostCpu a digest of the processor's features
+ * @param vendor which a guest sees with any model
+ * @param protections those of {@link #PROTECTIONS} that the processor has
  */
-record QemuInstallation(Path program, String version, String accelerator, String cpuModel, String hostCpu) {
+record QemuInstallation(
+        Path program,
+        String version,
+        String accelerator,
+        String cpuModel,
+        String hostCpu,
+        String vendor,
+        List<String> protections) {
 
     static final String PROGRAM = "qemu-system-x86_64";
 
@@ -39,6 +49,14 @@ record QemuInstallation(Path program, String version, String accelerator, String
             // Linux does not boot in QEMU 7.2's emulation with xsave but without xsaveopt.
             "avx avx2 bmi1 bmi2 f16c fma abm movbe xsave xsaveopt",
             "avx512f avx512bw avx512cd avx512dq avx512vl");
+
+    /**
+     * What a guest needs to protect itself from Spectre and MDS, and from Meltdown at a bearable cost. Every server
+     * processor of a vendor has these with current microcode, so they rarely stand in the way of a migration.
+     */
+    private static final Map<String, List<String>> PROTECTIONS = Map.of(
+            "GenuineIntel", List.of("md-clear", "pcid", "spec-ctrl", "ssbd"),
+            "AuthenticAMD", List.of("ibpb", "virt-ssbd"));
 
     private static final String PROBE = """
             {"execute": "qmp_capabilities"}
@@ -85,19 +103,33 @@ record QemuInstallation(Path program, String version, String accelerator, String
                 .findFirst()
                 .orElseThrow(() -> new IOException("QEMU does not list its processor features."))
                 .at("/return/model/props");
+        JsonNode version = answers.getFirst().at("/QMP/version/qemu");
+        return of(
+                programs.find(PROGRAM).orElseThrow(),
+                version.path("major").asInt(0) + "." + version.path("minor").asInt(0),
+                accelerator,
+                features);
+    }
+
+    /** Takes the properties of the best processor that QEMU can give a guest here. */
+    static QemuInstallation of(Path program, String version, String accelerator, JsonNode features) {
         int level = 0;
         while (level + 1 < FEATURES.size()
                 && Stream.of(FEATURES.get(level + 1).split(" "))
                         .allMatch(feature -> features.path(feature).asBoolean(false))) {
             level++;
         }
-        JsonNode version = answers.getFirst().at("/QMP/version/qemu");
+        String vendor = features.path("vendor").asString("");
         return new QemuInstallation(
-                programs.find(PROGRAM).orElseThrow(),
-                version.path("major").asInt(0) + "." + version.path("minor").asInt(0),
+                program,
+                version,
                 accelerator,
                 MachineSettings.PORTABLE_CPU_MODELS.get(level),
-                Sha256Digests.hex(Json.bytes(features)));
+                Sha256Digests.hex(Json.bytes(features)),
+                vendor,
+                PROTECTIONS.getOrDefault(vendor, List.of()).stream()
+                        .filter(feature -> features.path(feature).asBoolean(false))
+                        .toList());
     }
 
     /** The i440FX chipset accepts hot-plugged devices without slots that were reserved for them. */
@@ -120,8 +152,13 @@ record QemuInstallation(Path program, String version, String accelerator, String
             return Optional.of("The guest runs with accelerator %s, but the target has %s."
                     .formatted(boot.accelerator(), accelerator));
         }
+        if (!protections.containsAll(boot.protections())) {
+            return Optional.of(
+                    "The guest uses the processor features %s, which the target lacks. Stop the guest to move it."
+                            .formatted(String.join(", ", boot.protections())));
+        }
         if (!MachineSettings.supports(cpuModel, boot.cpuModel())
-                || !(boot.hostCpu().isEmpty() || boot.hostCpu().equals(hostCpu))) {
+                || (boot.hasHostModel() && !boot.hostCpu().equals(hostCpu))) {
             return Optional.of(
                     "The guest runs with processor model %s, which the target cannot provide. Restart it with '--cpu-model %s'."
                             .formatted(boot.cpuModel(), cpuModel));
@@ -152,7 +189,9 @@ record QemuInstallation(Path program, String version, String accelerator, String
                 .formatted(instance, boot.uuid().orElse(MachineSettings.derivedUuid(instance))));
         add.accept("-sandbox on,obsolete=deny,elevateprivileges=deny,spawn=deny,resourcecontrol=deny");
         add.accept("-machine %s -accel %s -cpu %s".formatted(boot.machineType(), boot.accelerator(), cpu(boot)));
-        add.accept("-smp %d,sockets=%2$d,cores=1,threads=1,maxcpus=%2$d".formatted(boot.cpus(), boot.maxCpus()));
+        add.accept((boot.oneSocket() ? "-smp %d,sockets=1,cores=%2$d" : "-smp %d,sockets=%2$d,cores=1")
+                .concat(",threads=1,maxcpus=%2$d")
+                .formatted(boot.cpus(), boot.maxCpus()));
         add.accept(memory(boot));
         add.accept("-rtc base=utc,driftfix=slew -device VGA,addr=2 -vnc unix:vnc.sock");
         add.accept("-device virtio-scsi-pci,id=scsi,addr=3 -device virtio-serial-pci,addr=4");
@@ -177,12 +216,13 @@ record QemuInstallation(Path program, String version, String accelerator, String
 
     /** With {@code enforce}, QEMU refuses to start rather than leave a feature out. */
     private static String cpu(VirtualHardware.BootSettings boot) {
-        if (boot.cpuModel().equals(MachineSettings.HOST_CPU)) {
+        if (boot.hasHostModel()) {
             return boot.accelerator().equals("kvm") ? "host" : "max";
         }
         int level = MachineSettings.PORTABLE_CPU_MODELS.indexOf(boot.cpuModel());
-        return FEATURES.subList(1, level + 1).stream()
-                .flatMap(names -> Stream.of(names.split(" ")))
+        return Stream.concat(
+                        FEATURES.subList(1, level + 1).stream().flatMap(names -> Stream.of(names.split(" "))),
+                        boot.protections().stream())
                 .map(name -> "," + name + "=on")
                 .collect(Collectors.joining("", "qemu64,enforce=on,svm=off", ""));
     }

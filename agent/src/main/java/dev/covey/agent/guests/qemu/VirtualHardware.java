@@ -43,16 +43,18 @@ record VirtualHardware(
     /** Linux brings memory online in blocks of this size. */
     private static final long MEMORY_BLOCK = 128 * MEBIBYTE;
 
-    private static final int MIN_CPU_SOCKETS = 16;
+    private static final int MIN_CPU_SLOTS = 16;
     private static final int FIRST_DISK_SLOT = 8;
 
     /**
      * What cannot change until the next start.
      *
      * @param machineType QEMU's versioned name, which later versions keep compatible
-     * @param hostCpu the worker's processor, if the model passes it through
+     * @param hostCpu what it has of the worker's processor: a digest if the model passes that through, and otherwise
+     *     the names of its protections. A target of any version refuses a value that it does not offer
      * @param cloudInit a digest of what the guest was told through cloud-init; empty if it has no such drive
      * @param uuid absent if it is derived from the instance's id
+     * @param oneSocket whether its processors are the cores of one socket. Windows uses at most two sockets
      */
     @OmitsAbsentFields
     record BootSettings(
@@ -65,10 +67,19 @@ record VirtualHardware(
             long memoryBytes,
             GuestAddress address,
             String cloudInit,
-            Optional<String> uuid) {
+            Optional<String> uuid,
+            @Setting(byDefault = "false") boolean oneSocket) {
+
+        boolean hasHostModel() {
+            return cpuModel.equals(MachineSettings.HOST_CPU);
+        }
+
+        List<String> protections() {
+            return hasHostModel() || hostCpu.isEmpty() ? List.of() : List.of(hostCpu.split(" "));
+        }
 
         int maxCpus() {
-            return Math.max(cpus, MIN_CPU_SOCKETS);
+            return Math.max(cpus, MIN_CPU_SLOTS);
         }
 
         /** The guest reserves address space for all that may be added, so this is not much more. */
@@ -163,13 +174,14 @@ record VirtualHardware(
                 qemu.machineType(),
                 qemu.accelerator(),
                 model,
-                model.equals(MachineSettings.HOST_CPU) ? qemu.hostCpu() : "",
+                model.equals(MachineSettings.HOST_CPU) ? qemu.hostCpu() : String.join(" ", qemu.protections()),
                 instance.getMachine().getUefi(),
                 cpusOf(instance),
                 memoryOf(instance),
                 GuestAddress.of(instance),
                 CloudInitSeed.digest(instance),
-                uuidOf(instance));
+                uuidOf(instance),
+                true);
         VirtualHardware hardware =
                 new VirtualHardware(boot, boot.cpus(), List.of(), List.of(), List.of(), isoOf(instance));
         for (VolumeItem volume : instance.getVolumesList()) {

@@ -161,6 +161,20 @@ final class MachineFaultsTest extends ReplicationFixture {
         }
     }
 
+    @Test
+    void aMachineWithAnAddedProcessorIsCopiedAndMoved() throws Exception {
+        Pair workers = workers(SYSTEM.limit().time());
+        TestWorker source = workers.source().agent();
+        source.engine().create(source.instance());
+        workers.source().start();
+        var _ = source.engine()
+                .update(source.instance().toBuilder().setCpuMillis(2000).build());
+        for (Operation operation : Operation.values()) {
+            assertThat(workers.source().qemu().run("info cpus")).contains("CPU #1");
+            assertThat(attempt(workers, operation, Fault.FAILS, _ -> false)).isTrue();
+        }
+    }
+
     @ParameterizedTest
     @EnumSource
     @Tag("long")

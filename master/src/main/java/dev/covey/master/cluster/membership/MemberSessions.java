@@ -18,6 +18,7 @@ import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.Heartbeat;
 import dev.covey.wire.v1.HeartbeatSeen;
 import dev.covey.wire.v1.HostUsageReport;
+import dev.covey.wire.v1.MachineCapacity;
 import dev.covey.wire.v1.Register;
 import dev.covey.wire.v1.StatusReport;
 import java.util.List;
@@ -174,9 +175,15 @@ public final class MemberSessions implements DispatchFeature {
                                         machines.getVersion(),
                                         machines.getCpuModel(),
                                         machines.getUefi(),
-                                        machines.getBridgesList())),
+                                        machines.getBridgesList(),
+                                        processor(machines))),
                         Optional.of(said.getHeapBytes()).filter(heap -> heap > 0),
                         Optional.of(said.getArchitecture()).filter(name -> name.matches("amd64|arm64"))))
                 : Optional.empty();
+    }
+
+    private static Optional<ObservedNode.GuestProcessor> processor(MachineCapacity said) {
+        return Optional.of(new ObservedNode.GuestProcessor(said.getCpuVendor(), said.getCpuProtectionsList()))
+                .filter(processor -> !processor.vendor().isEmpty());
     }
 }

@@ -85,8 +85,15 @@ public record ObservedNode(
      * @param cpuModel the best portable processor model
      * @param uefi whether it has UEFI firmware
      * @param bridges the Linux bridges that guests may join
+     * @param processor absent if the agent does not report it
      */
-    public record Machines(String accelerator, String version, String cpuModel, boolean uefi, List<String> bridges) {
+    public record Machines(
+            String accelerator,
+            String version,
+            String cpuModel,
+            boolean uefi,
+            List<String> bridges,
+            Optional<GuestProcessor> processor) {
 
         private static final int MAX_BRIDGES = 256;
 
@@ -98,6 +105,26 @@ public record ObservedNode(
             bridges = bridges.stream()
                     .filter(MachineSettings::isBridgeName)
                     .limit(MAX_BRIDGES)
+                    .toList();
+        }
+    }
+
+    /**
+     * What guests see of a node's processor, whatever their model.
+     *
+     * @param vendor such as {@code GenuineIntel}
+     * @param protections features against side channels, as QEMU names them
+     */
+    public record GuestProcessor(String vendor, List<String> protections) {
+
+        private static final int MAX_PROTECTIONS = 16;
+
+        /** Truncates oversized values. */
+        public GuestProcessor {
+            vendor = cut(vendor);
+            protections = protections.stream()
+                    .limit(MAX_PROTECTIONS)
+                    .map(ObservedNode::cut)
                     .toList();
         }
     }

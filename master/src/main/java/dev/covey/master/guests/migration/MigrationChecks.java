@@ -175,7 +175,25 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
         }
         return Optional.of("with QEMU %s, older than %s. Upgrade it, or stop the instance to move it"
                         .formatted(to.get().version(), from.get().version()))
-                .filter(_ -> isOlder(to.get().version(), from.get().version()));
+                .filter(_ -> isOlder(to.get().version(), from.get().version()))
+                .or(() -> from.get()
+                        .processor()
+                        .flatMap(used -> to.get().processor().flatMap(offered -> incompatibility(used, offered))));
+    }
+
+    /** A guest has chosen its code for its vendor at its boot, and may hang on a processor of the other. */
+    private static Optional<String> incompatibility(
+            ObservedNode.GuestProcessor used, ObservedNode.GuestProcessor offered) {
+        if (!used.vendor().equals(offered.vendor())) {
+            return Optional.of("with a processor of %s instead of %s. Stop the instance to move it"
+                    .formatted(offered.vendor(), used.vendor()));
+        }
+        List<String> lacking = used.protections().stream()
+                .filter(each -> !offered.protections().contains(each))
+                .toList();
+        return Optional.of("with a processor that lacks %s. Update its microcode, or stop the instance to move it"
+                        .formatted(String.join(", ", lacking)))
+                .filter(_ -> !lacking.isEmpty());
     }
 
     private static boolean isOlder(String one, String other) {

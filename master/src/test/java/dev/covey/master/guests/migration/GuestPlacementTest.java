@@ -95,19 +95,41 @@ final class GuestPlacementTest extends PlacementFixture {
     void aTargetThatDoesNotFitIsRefusedWithTheReason() {
         createGuest("", Optional.empty());
         assertRefused(
-                new ObservedNode.Machines("kvm", "8.2", "x86-64-v2", true, List.of("vmbr0")),
+                new ObservedNode.Machines("kvm", "8.2", "x86-64-v2", true, List.of("vmbr0"), Optional.empty()),
                 "processor below x86-64-v3");
         assertRefused(
-                new ObservedNode.Machines("kvm", "7.2", "x86-64-v3", true, List.of("vmbr0")),
+                new ObservedNode.Machines("kvm", "7.2", "x86-64-v3", true, List.of("vmbr0"), Optional.empty()),
                 "QEMU 7.2, older than 8.2");
         assertRefused(
-                new ObservedNode.Machines("kvm", "8.2", "x86-64-v3", true, List.of()), "without the bridge vmbr0");
+                new ObservedNode.Machines("kvm", "8.2", "x86-64-v3", true, List.of(), Optional.empty()),
+                "without the bridge vmbr0");
         assertRefused(
-                new ObservedNode.Machines("tcg", "8.2", "x86-64-v3", true, List.of("vmbr0")),
+                new ObservedNode.Machines("tcg", "8.2", "x86-64-v3", true, List.of("vmbr0"), Optional.empty()),
                 "accelerator tcg instead of kvm");
-        offer("c", new ObservedNode.Machines("kvm", "10.0", "x86-64-v4", true, List.of("vmbr0")));
+        offer("c", new ObservedNode.Machines("kvm", "10.0", "x86-64-v4", true, List.of("vmbr0"), Optional.empty()));
         assertThat(new MigrationChecks(resources(), resources().require(GuestKinds.WORKER_INSTANCE, "vm")).target(""))
                 .isEqualTo("c");
+    }
+
+    @Test
+    void aRunningGuestStaysWithItsProcessorsVendorAndProtections() {
+        offer("a", with("GenuineIntel", "pcid", "spec-ctrl"));
+        createGuest("", Optional.empty());
+        assertRefused(with("AuthenticAMD", "ibpb"), "processor of AuthenticAMD instead of GenuineIntel");
+        assertRefused(with("GenuineIntel", "pcid"), "lacks spec-ctrl");
+        offer("c", with("GenuineIntel", "pcid", "spec-ctrl", "ssbd"));
+        assertThat(new MigrationChecks(resources(), resources().require(GuestKinds.WORKER_INSTANCE, "vm")).target(""))
+                .isEqualTo("c");
+    }
+
+    private static ObservedNode.Machines with(String vendor, String... protections) {
+        return new ObservedNode.Machines(
+                "kvm",
+                "8.2",
+                "x86-64-v3",
+                true,
+                List.of("vmbr0"),
+                Optional.of(new ObservedNode.GuestProcessor(vendor, List.of(protections))));
     }
 
     @Test

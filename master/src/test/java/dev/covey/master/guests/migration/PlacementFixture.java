@@ -48,7 +48,7 @@ abstract class PlacementFixture {
 
     static final long GIBIBYTE = 1L << 30;
     static final ObservedNode.Machines USUAL =
-            new ObservedNode.Machines("kvm", "8.2", "x86-64-v3", true, List.of("vmbr0"));
+            new ObservedNode.Machines("kvm", "8.2", "x86-64-v3", true, List.of("vmbr0"), Optional.empty());
 
     final Map<String, Long> lost = new HashMap<>();
 

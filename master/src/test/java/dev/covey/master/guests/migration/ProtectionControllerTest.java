@@ -34,7 +34,7 @@ final class ProtectionControllerTest extends PlacementFixture {
 
     @Test
     void theReplicaGoesToAWorkerThatCanRunTheGuest() {
-        offer("b", new ObservedNode.Machines("kvm", "8.2", "x86-64-v3", true, List.of()));
+        offer("b", new ObservedNode.Machines("kvm", "8.2", "x86-64-v3", true, List.of(), Optional.empty()));
         createGuest("", Optional.empty());
         protect();
         assertThat(replicaOf("root")).contains("c");
@@ -43,7 +43,8 @@ final class ProtectionControllerTest extends PlacementFixture {
     @Test
     void withoutSuchAWorkerItWarnsOnceAndKeepsLooking() {
         List.of("b", "c")
-                .forEach(node -> offer(node, new ObservedNode.Machines("kvm", "8.2", "x86-64-v3", true, List.of())));
+                .forEach(node -> offer(
+                        node, new ObservedNode.Machines("kvm", "8.2", "x86-64-v3", true, List.of(), Optional.empty())));
         createGuest("", Optional.empty());
 
         protect();
