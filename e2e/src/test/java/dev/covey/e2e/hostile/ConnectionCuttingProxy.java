@@ -8,13 +8,14 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /**
- * Passes connections on to a port of this machine, and cuts one of them once something has happened: what comes back on
- * it is held up for so long that its answer cannot have come.
+ * Passes connections on to a port of this machine, and cuts some of them once something has happened: what comes back
+ * on it is held up for so long that its answer cannot have come.
  */
 final class ConnectionCuttingProxy implements AutoCloseable {
 
@@ -25,13 +26,13 @@ final class ConnectionCuttingProxy implements AutoCloseable {
     private final TaskRunner tasks = new TaskRunner("cutter");
     private final ServerSocket serverSocket;
     private final int port;
-    private final int which;
+    private final Set<Integer> which;
     private final BooleanSupplier happened;
     private final AtomicInteger connections = new AtomicInteger();
     private final AtomicBoolean cut = new AtomicBoolean();
 
-    /** Cuts the connection with that number, counted from one. */
-    ConnectionCuttingProxy(int port, int which, BooleanSupplier happened) throws IOException {
+    /** Cuts the connections with these numbers, counted from one. */
+    ConnectionCuttingProxy(int port, Set<Integer> which, BooleanSupplier happened) throws IOException {
         this.port = port;
         this.which = which;
         this.happened = happened;
@@ -53,7 +54,7 @@ final class ConnectionCuttingProxy implements AutoCloseable {
             while (!serverSocket.isClosed()) {
                 Socket client = serverSocket.accept();
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), port);
-                boolean bad = connections.incrementAndGet() == which;
+                boolean bad = which.contains(connections.incrementAndGet());
                 tasks.execute(() -> pass(client, server, false));
                 tasks.execute(() -> pass(server, client, bad));
                 if (bad) {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,10 +36,11 @@ final class LostAnswerTest {
             RootApiClient api = new RootApiClient(node);
             JoinString string = JoinString.parse(api.joinString(600));
             List<String> notes = new ArrayList<>();
-            // The first handshake is dropped, as by a slow master, and repeated. The third
-            // connection has the checks made, and the fourth joins.
-            try (ConnectionCuttingProxy slow = new ConnectionCuttingProxy(node.port(3), 1, () -> true);
-                    ConnectionCuttingProxy proxy = new ConnectionCuttingProxy(slow.port(), 4, () -> lettingIn(api))) {
+            // The first handshake is dropped, as by a slow master, and repeated. The master dies twice during its
+            // checks, in connections 3 and 5, each of which a new handshake follows. Connection 8 joins.
+            try (ConnectionCuttingProxy slow = new ConnectionCuttingProxy(node.port(3), Set.of(1, 3, 5), () -> true);
+                    ConnectionCuttingProxy proxy =
+                            new ConnectionCuttingProxy(slow.port(), Set.of(8), () -> lettingIn(api))) {
                 JoinString through = new JoinString(
                         List.of(new HostPort("127.0.0.1", proxy.port())),
                         string.authorityDigest(),
@@ -50,7 +52,9 @@ final class LostAnswerTest {
                 NodeFile joined = new NodeJoiner(Clock.system(), "development", notes::add).join(through, data, plan());
                 assertThat(slow.cut()).isTrue();
                 assertThat(proxy.cut()).isTrue();
-                assertThat(notes).anyMatch(note -> note.startsWith("No response yet"));
+                assertThat(notes)
+                        .anyMatch(note -> note.startsWith("A master has stopped answering"))
+                        .anyMatch(note -> note.startsWith("No response yet"));
                 assertThat(data.unfinished()).isFalse();
                 assertThat(ids(api)).containsExactly(joined.nodeId());
             }

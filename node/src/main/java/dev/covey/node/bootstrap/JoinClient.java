@@ -27,6 +27,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.JsonNode;
@@ -36,9 +37,6 @@ import tools.jackson.databind.JsonNode;
  * cluster that issued the join string before anything is sent. Safe from any thread.
  */
 final class JoinClient {
-
-    /** The error code of a request that got no response. */
-    static final String NO_RESPONSE = "join_failed";
 
     private static final int LARGEST_REPLY = 1 << 20;
     private static final int MAX_HANDSHAKES = 3;
@@ -50,6 +48,8 @@ final class JoinClient {
 
     private final JoinString string;
     private final InstantSource clock;
+    private final Set<HostPort> answered = ConcurrentHashMap.newKeySet();
+    private volatile boolean interrupted;
 
     JoinClient(JoinString string, InstantSource clock) {
         this.string = string;
@@ -93,10 +93,19 @@ final class JoinClient {
         return Optional.empty();
     }
 
-    /** Returns whether no master accepts connections, although the machine of one is up. A restart looks like this. */
-    boolean isRefused() {
+    /**
+     * Returns whether a master has died or restarts: one has left a request unanswered, one that has answered refuses
+     * connections now, or none accepts any although the machine of one is up.
+     */
+    boolean hasLostMaster() {
+        return interrupted
+                || isRefused(string.masters())
+                || answered.stream().anyMatch(each -> isRefused(List.of(each)));
+    }
+
+    private static boolean isRefused(List<HostPort> masters) {
         boolean refused = false;
-        for (HostPort master : string.masters()) {
+        for (HostPort master : masters) {
             try (Socket socket = new Socket()) {
                 socket.connect(new InetSocketAddress(master.host(), master.port()), PROBE_MILLIS);
                 return false;
@@ -116,6 +125,7 @@ final class JoinClient {
         for (int attempt = 1; ; attempt++) {
             try {
                 var _ = exchange(NodeHttpsClient.request(master, "/healthz"), longest);
+                answered.add(master);
                 return Optional.empty();
             } catch (IOException e) {
                 if (attempt == MAX_HANDSHAKES || !wasDropped(e)) {
@@ -138,8 +148,9 @@ final class JoinClient {
         try {
             return ask(master, path, body);
         } catch (IOException e) {
+            interrupted = true;
             throw new ProblemException(new Problem.Failed(
-                    NO_RESPONSE, "No response from %s: %s. Try again.".formatted(master, NodeHttpsClient.reason(e))));
+                    "join_failed", "No response from %s: %s. Try again.".formatted(master, NodeHttpsClient.reason(e))));
         }
     }
 

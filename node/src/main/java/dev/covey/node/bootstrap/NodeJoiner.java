@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -120,34 +121,46 @@ public final class NodeJoiner {
         return string.roles().stream().anyMatch(NodeRole::mayVote);
     }
 
-    /** A master that restarts can fail any of the checks, so they are repeated once it is back. */
+    /**
+     * A master that dies or restarts can fail any of the checks. They are then repeated until it is back, or until the
+     * others know that it is lost.
+     */
     private Checked checkedAfterRestart(
             JoinString string, DataDirectory directory, NodePlan plan, List<String> known, P256Key key) {
-        try {
-            return checked(string, directory, plan, known, key);
-        } catch (ProblemException e) {
-            JoinClient client = new JoinClient(string, clock);
-            boolean onlyRemote = known.isEmpty()
-                    && plan.faults(directory.root(), string.roles(), clock.instant())
-                            .isEmpty();
-            if (!onlyRemote || !(e.problem().code().equals(JoinClient.NO_RESPONSE) || client.isRefused())) {
-                throw e;
+        JoinClient client = new JoinClient(string, clock);
+        OptionalLong lostAt = OptionalLong.empty();
+        while (true) {
+            try {
+                return checked(client, string, directory, plan, known, key);
+            } catch (ProblemException e) {
+                boolean onlyRemote = known.isEmpty()
+                        && plan.faults(directory.root(), string.roles(), clock.instant())
+                                .isEmpty();
+                if (lostAt.isEmpty() && onlyRemote && client.hasLostMaster()) {
+                    lostAt = OptionalLong.of(clock.nanos());
+                    notes.accept("A master has stopped answering. Trying for up to %d s, in case it is restarting."
+                            .formatted(MAX_RESTART.toSeconds()));
+                }
+                if (lostAt.isEmpty()
+                        || e.problem() instanceof Problem.Forbidden
+                        || clock.since(lostAt.getAsLong()).compareTo(MAX_RESTART) > 0
+                        || Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                TaskRunner.pause(Duration.ofSeconds(2));
             }
-            notes.accept("No master accepts connections. Waiting up to %d s, in case it is restarting."
-                    .formatted(MAX_RESTART.toSeconds()));
-            long begun = clock.nanos();
-            while (client.isRefused() && clock.since(begun).compareTo(MAX_RESTART) < 0) {
-                TaskRunner.pause(Duration.ofSeconds(1));
-            }
-            return checked(string, directory, plan, known, key);
         }
     }
 
     private Checked checked(
-            JoinString string, DataDirectory directory, NodePlan plan, List<String> known, P256Key key) {
+            JoinClient client,
+            JoinString string,
+            DataDirectory directory,
+            NodePlan plan,
+            List<String> known,
+            P256Key key) {
         List<String> faults = new ArrayList<>(known);
         faults.addAll(plan.faults(directory.root(), string.roles(), clock.instant()));
-        JoinClient client = new JoinClient(string, clock);
         try (TaskRunner tasks = new TaskRunner("join")) {
             Optional<HostPort> master = client.reachable(faults, tasks);
             NodePlan chosen = plan;
