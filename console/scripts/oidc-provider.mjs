@@ -27,7 +27,11 @@ const provider = new Provider(issuer, {
   ],
   jwks: { keys: [newKey("privateKey")] },
   pkce: { required: () => true },
-  claims: { profile: ["preferred_username"], groups: ["groups", "_claim_names", "_claim_sources"] },
+  claims: {
+    profile: ["preferred_username"],
+    email: ["email", "email_verified"],
+    groups: ["groups", "_claim_names", "_claim_sources"],
+  },
   // As some providers do; the standard puts these claims into the UserInfo only.
   conformIdTokenClaims: process.env.CLAIMS_IN_TOKEN === undefined,
   features: { devInteractions: { enabled: false } },
@@ -42,7 +46,12 @@ async function logIn(request, response, user) {
     _claim_sources: { directory: { endpoint: `${issuer}/groups` } },
   };
   const claims = groups.includes("too-many") ? elsewhere : { groups };
-  users.set(accountId, { preferred_username: name, ...claims });
+  users.set(accountId, {
+    preferred_username: name,
+    email: `${name}@example.org`,
+    email_verified: !groups.includes("unverified"),
+    ...claims,
+  });
   const { params } = await provider.interactionDetails(request, response);
   const grant = new provider.Grant({ accountId, clientId: params.client_id });
   grant.addOIDCScope(params.scope);

@@ -73,11 +73,12 @@ const GROUPS = listOf("; ", /;/);
 function OidcForm({ saved, onDone }: { saved: Settings; onDone(): void }) {
   const of = (role: string): readonly string[] =>
     saved.roles.flatMap((each) => (each.role === role ? [each.group] : []));
-  const form = useForm(
-    "SetOidcRequest",
-    { ...saved, groupsClaim: saved.groupsClaim ?? "groups" },
-    { admin: of("admin"), operator: of("operator"), support: of("support"), viewer: of("viewer") },
-  );
+  const form = useForm("SetOidcRequest", saved, {
+    admin: of("admin"),
+    operator: of("operator"),
+    support: of("support"),
+    viewer: of("viewer"),
+  });
   const action = useAction(sender("PUT", PATH), () => {
     showToast("Single sign-on is set up");
     onDone();
@@ -106,7 +107,12 @@ function OidcForm({ saved, onDone }: { saved: Settings; onDone(): void }) {
         autoComplete="new-password"
         hint={exists ? "Leave it empty to keep the stored one." : undefined}
       />
-      <form.Text name="groupsClaim" label="Claim with the groups" />
+      <form.Text
+        name="groupsClaim"
+        label="Claim with the groups"
+        optional
+        hint="Default: groups. Google sends none, so list email addresses as its groups."
+      />
       {ROLES.map((role) => (
         <form.Text
           key={role}

@@ -49,6 +49,15 @@ export function MailForm({ self }: { self: Cluster }) {
           hint={self.mail?.user ? "Leave empty to keep the current one." : undefined}
         />
       </FieldRow>
+      <FieldRow>
+        <form.Text
+          name="oauth.tokenUrl"
+          label="OAuth token URL"
+          optional
+          hint="Only for Microsoft 365. The password is then the application's secret."
+        />
+        <form.Text name="oauth.clientId" label="OAuth client id" optional />
+      </FieldRow>
       <form.Text name="from" label="Sender" placeholder="covey@example.org" />
       <form.Text
         name="to"

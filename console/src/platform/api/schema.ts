@@ -2305,6 +2305,10 @@ export interface Mail {
   user: string;
   from: string;
   to: string[];
+  oauth?: {
+    tokenUrl: string;
+    clientId: string;
+  };
 }
 
 export interface MailAnswer {
@@ -2513,6 +2517,10 @@ export interface Node {
     cpuModel: string;
     uefi: boolean;
     bridges: string[];
+    processor: {
+      vendor: string;
+      protections: string[];
+    } | null;
   } | null;
 }
 
@@ -3184,6 +3192,10 @@ export interface SetMailServerRequest {
   password?: string | null;
   from: string;
   to: string[];
+  oauth?: {
+    tokenUrl: string;
+    clientId: string;
+  } | null;
 }
 
 export interface SetOidcRequest {
@@ -7800,6 +7812,12 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "from": {"type":"string","required":true,"description":"The sender's address."},
     "to": {"type":"array","required":true,"description":"The recipients."},
+    "oauth.tokenUrl": {
+      type: "string",
+      required: true,
+      description: "Such as https://login.microsoftonline.com/TENANT/oauth2/v2.0/token.",
+    },
+    "oauth.clientId": {"type":"string","required":true,"description":"The application's id."},
   },
   CreateWebhookRequest: {
     "name": {
@@ -8350,7 +8368,7 @@ export const REQUESTS: Record<keyof Requests, Record<string, FieldSchema>> = {
     },
     "groupsClaim": {
       type: "string",
-      description: "The claim that lists a user's groups. Default: groups.",
+      description: "The claim that lists a user's groups. Default: groups; for Google, which sends none, email.",
     },
     "roles": {"type":"array","required":true,"description":"Who may log in, and with which role."},
   },

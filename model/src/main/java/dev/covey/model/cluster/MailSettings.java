@@ -1,7 +1,9 @@
 package dev.covey.model.cluster;
 
+import dev.covey.model.Destination;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.SealedSecret;
+import dev.covey.model.SinceLevel;
 import dev.covey.model.net.HostLiterals;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +17,7 @@ import java.util.regex.Pattern;
  * @param password sealed; absent for no authentication
  * @param from the sender's address
  * @param to recipients of confirmation codes and alarms
+ * @param oauth present if the password is an application's secret, which gets the token for each login
  */
 public record MailSettings(
         String server,
@@ -23,7 +26,8 @@ public record MailSettings(
         String user,
         Optional<SealedSecret> password,
         String from,
-        List<String> to) {
+        List<String> to,
+        @SinceLevel(3) Optional<OauthApplication> oauth) {
 
     private static final int MAX_RECIPIENTS = 20;
     private static final int MAX_ADDRESS = 254;
@@ -50,6 +54,25 @@ public record MailSettings(
         }
     }
 
+    /**
+     * An application that may send mail through Microsoft 365.
+     *
+     * @param tokenUrl Such as https://login.microsoftonline.com/TENANT/oauth2/v2.0/token.
+     * @param clientId The application's id.
+     */
+    public record OauthApplication(@Destination String tokenUrl, String clientId) {
+
+        public OauthApplication {
+            FieldChecks.text("tokenUrl", tokenUrl, 1, 2048);
+            FieldChecks.that(
+                    tokenUrl.matches("(https://[\\w.-]+|http://127\\.0\\.0\\.1)(:[0-9]{1,5})?/[\\w./~-]*"),
+                    "tokenUrl",
+                    "a URL such as https://login.microsoftonline.com/TENANT/oauth2/v2.0/token",
+                    tokenUrl);
+            FieldChecks.text("clientId", clientId, 1, 255);
+        }
+    }
+
     public MailSettings {
         FieldChecks.host("server", server);
         FieldChecks.port("port", port);
@@ -59,6 +82,10 @@ public record MailSettings(
                 "must be starttls or tls, unless the server is a loopback address such as 127.0.0.1.");
         FieldChecks.text("user", user, 0, 255);
         FieldChecks.require(user.isEmpty() == password.isEmpty(), "password", "and the user must be given together.");
+        FieldChecks.require(
+                oauth.isEmpty() || !user.isEmpty(),
+                "oauth",
+                "needs the mailbox as the user, and the application's secret as the password.");
         address("from", from);
         to = List.copyOf(to);
         FieldChecks.range("to", to.size(), 1, MAX_RECIPIENTS);

@@ -74,7 +74,14 @@ public final class ResourceSeeder {
     /** Has a cluster send mail through this machine. */
     public ResourceSeeder mail(String cluster, String... to) {
         MailSettings settings = new MailSettings(
-                "127.0.0.1", 25, MailSettings.Security.NONE, "", Optional.empty(), "covey@example.org", List.of(to));
+                "127.0.0.1",
+                25,
+                MailSettings.Security.NONE,
+                "",
+                Optional.empty(),
+                "covey@example.org",
+                List.of(to),
+                Optional.empty());
         return change(CoreKinds.OWN_CLUSTER, cluster, spec -> spec.with(Optional.of(settings)));
     }
 

@@ -165,8 +165,7 @@ final class OidcClient {
                     .findFirst()
                     .orElse(subject);
             String hash = Sha256Digests.hex(issuer + "\0" + subject);
-            return new User(
-                    new AdminSpec.OidcIdentity(issuer, hash, groups(profile.getClaim(settings.groupsClaim()))), name);
+            return new User(new AdminSpec.OidcIdentity(issuer, hash, groups(profile, settings.groupsClaim())), name);
         } catch (ParseException | java.text.ParseException e) {
             throw failed("its answer is invalid");
         } catch (BadJOSEException | JOSEException e) {
@@ -236,7 +235,13 @@ final class OidcClient {
         return info;
     }
 
-    private static List<String> groups(@Nullable Object claim) {
+    /** Anybody can type an address that is not theirs, so an unverified one gives no role. */
+    private static List<String> groups(ClaimsSet profile, String name) {
+        if (name.equals("email")
+                && String.valueOf(profile.getClaim("email_verified")).equals("false")) {
+            return List.of();
+        }
+        Object claim = profile.getClaim(name);
         Stream<?> values = claim instanceof List<?> list ? list.stream() : Stream.ofNullable(claim);
         return values.filter(String.class::isInstance).map(String.class::cast).toList();
     }

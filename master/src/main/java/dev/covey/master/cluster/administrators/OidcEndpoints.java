@@ -81,7 +81,7 @@ public record OidcEndpoints(CommandExecutor executor, StoreSealer seals) {
                 OidcClient.discover(body.issuer()),
                 body.clientId(),
                 secret,
-                body.groupsClaim().orElse("groups"),
+                body.groupsClaim().orElse(OidcSettings.usualClaim(body.issuer())),
                 body.roles());
         return respond(call, configure(Optional.of(settings)));
     }
@@ -143,7 +143,7 @@ public record OidcEndpoints(CommandExecutor executor, StoreSealer seals) {
      * @param issuer The provider's URL, exactly as it names itself.
      * @param clientId The id of this cluster's client at the provider.
      * @param clientSecret Its secret. Default: the stored one, if the issuer and the client stay the same.
-     * @param groupsClaim The claim that lists a user's groups. Default: groups.
+     * @param groupsClaim The claim that lists a user's groups. Default: groups; for Google, which sends none, email.
      * @param roles Who may log in, and with which role.
      */
     record SetOidcRequest(

@@ -53,6 +53,11 @@ record OidcSettings(
         }
     }
 
+    /** Google sends no groups, so its users get their roles by address. */
+    static String usualClaim(String issuer) {
+        return issuer.equals("https://accounts.google.com") ? "email" : "groups";
+    }
+
     static Optional<OidcSettings> of(Resources resources) {
         return resources.view().get(ROW).map(row -> row.decode(OidcSettings.class));
     }

@@ -17,6 +17,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.cluster.ClusterSpec;
 import dev.covey.model.cluster.ClusterStatus;
+import dev.covey.model.cluster.MailSettings;
 import dev.covey.model.cluster.MailSettings.Security;
 import dev.covey.model.cluster.OwnClusterSpec;
 import java.time.InstantSource;
@@ -91,7 +92,8 @@ public final class MailEndpoints {
                 body.user().orElse(""),
                 body.password(),
                 body.from(),
-                body.to());
+                body.to(),
+                body.oauth());
         return input;
     }
 
@@ -124,6 +126,7 @@ public final class MailEndpoints {
      * @param password Default: the stored one, if server and user are unchanged.
      * @param from The sender's address.
      * @param to The recipients.
+     * @param oauth For Microsoft 365. The password is then the application's secret.
      */
     record SetMailServerRequest(
             @Destination String server,
@@ -132,7 +135,8 @@ public final class MailEndpoints {
             Optional<String> user,
             Optional<String> password,
             String from,
-            List<String> to) {
+            List<String> to,
+            Optional<MailSettings.OauthApplication> oauth) {
 
         @Override
         public String toString() {

@@ -21,7 +21,8 @@ public record MailInput(
         String user,
         Optional<String> password,
         String from,
-        List<String> to) {
+        List<String> to,
+        Optional<MailSettings.OauthApplication> oauth) {
 
     private static final int MAX_PASSWORD = 1024;
 
@@ -41,14 +42,15 @@ public record MailInput(
     MailSettings after(Optional<MailSettings> before, Function<String, SealedSecret> seal) {
         Optional<SealedSecret> kept = before.filter(this::isLoginOf).flatMap(MailSettings::password);
         return new MailSettings(
-                server, usedPort(), security, user, password.map(seal).or(() -> kept), from, to);
+                server, usedPort(), security, user, password.map(seal).or(() -> kept), from, to, oauth);
     }
 
     private boolean isLoginOf(MailSettings old) {
         return server.equals(old.server())
                 && usedPort() == old.port()
                 && security == old.security()
-                && user.equals(old.user());
+                && user.equals(old.user())
+                && oauth.equals(old.oauth());
     }
 
     private int usedPort() {

@@ -17,6 +17,7 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -138,16 +139,17 @@ record NotificationChannel(
                 && event.subject().equals(receiver.subject());
     }
 
-    /** Records a failure. A request to slow down is not a failure. */
+    /** Records a failure. A request to slow down is one only if the same message has been refused before. */
     ReconcilePlan failed(String row, NotificationCursor cursor, Problem problem, ReconcileContext context) {
         String cause = problem.message();
-        if (problem instanceof Problem.Unavailable(var _, var pause)) {
+        Duration pause = problem instanceof Problem.Unavailable(var _, var asked) ? asked : Duration.ZERO;
+        if (problem instanceof Problem.Unavailable && cursor.error().isEmpty()) {
             NotificationCursor paused = cursor.postponed(cause, context.time().plus(pause));
             return ReconcilePlan.of(context.newTransaction().put(row, paused), "the receiver is busy")
                     .withRequeueAfter(pause);
         }
         List<Duration> delays = pacing().retryDelays();
-        Duration delay = delays.get(Math.min(cursor.failures(), delays.size() - 1));
+        Duration delay = Collections.max(List.of(pause, delays.get(Math.min(cursor.failures(), delays.size() - 1))));
         TransactionBuilder builder = context.newTransaction();
         builder.put(row, cursor.failed(cause, context.time().plus(delay)));
         return ReconcilePlan.of(builder, "a message could not be delivered").withRequeueAfter(delay);

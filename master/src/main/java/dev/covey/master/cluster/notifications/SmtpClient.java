@@ -13,6 +13,7 @@ import jakarta.mail.URLName;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.util.ByteArrayDataSource;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Date;
 import java.util.Optional;
@@ -52,9 +53,10 @@ final class SmtpClient {
     String send(MailSettings settings, String password, EmailMessage emailMessage, String code) {
         Session session = Session.getInstance(properties(settings));
         SMTPTransport transport = new SMTPTransport(session, new URLName("smtp:"));
-        SmtpProblem problem = new SmtpProblem(settings, password, code);
+        String credential = credential(settings, password);
+        SmtpProblem problem = new SmtpProblem(settings, credential, code);
         try {
-            connect(transport, settings, password);
+            connect(transport, settings, credential);
             MimeMessage message = message(session, settings, emailMessage, code);
             transport.sendMessage(message, message.getAllRecipients());
             return problem.quoted(transport.getLastServerResponse());
@@ -64,6 +66,16 @@ final class SmtpClient {
             throw problem.of(e);
         } finally {
             close(transport);
+        }
+    }
+
+    private static String credential(MailSettings settings, String password) {
+        try {
+            return settings.oauth().isPresent()
+                    ? MailTokens.fetch(settings.oauth().get(), password)
+                    : password;
+        } catch (IOException e) {
+            throw new SmtpProblem(settings, password, "").noToken(e);
         }
     }
 
@@ -94,7 +106,7 @@ final class SmtpClient {
         all.put("mail.smtp.localhost", domain(settings));
         all.put("mail.smtp.connectiontimeout", CONNECTED_WITHIN_MILLIS);
         all.put("mail.smtp.auth", String.valueOf(!settings.user().isEmpty()));
-        all.put("mail.smtp.auth.mechanisms", "PLAIN LOGIN");
+        all.put("mail.smtp.auth.mechanisms", settings.oauth().isPresent() ? "XOAUTH2" : "PLAIN LOGIN");
         all.put("mail.smtp.sendpartial", "true");
         all.put("mail.smtp.quitwait", "false");
         all.put("mail.smtp.ssl.socketFactory", tls);

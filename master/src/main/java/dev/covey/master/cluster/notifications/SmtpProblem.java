@@ -46,7 +46,9 @@ record SmtpProblem(MailSettings settings, String password, String code) {
                     settings,
                     "to let '%s' log in".formatted(settings.user()),
                     "it says: " + quoted(failure.getMessage()),
-                    "Check the user name and password.");
+                    settings.oauth().isPresent()
+                            ? "Check that the application may send as this mailbox."
+                            : "Check the user name and password. Microsoft 365 may need OAuth (--oauth-url).");
         }
         Optional<Throwable> tls = first(causes, SSLException.class);
         if (tls.isPresent()) {
@@ -65,6 +67,12 @@ record SmtpProblem(MailSettings settings, String password, String code) {
                     "Check the name and port, and that the masters can reach them.");
         }
         return failed(settings, "to accept a message", "it says: " + text(causes), "");
+    }
+
+    /** Returns the error for an OAuth provider that has given no token. */
+    ProblemException noToken(IOException failure) {
+        return new ProblemException(new Problem.Failed(
+                "mail_failed", "Cannot get a token for the mail server: %s.".formatted(quoted(failure.getMessage()))));
     }
 
     /** Describes a partial delivery; empty if no recipient was accepted. */

@@ -23,7 +23,6 @@ record TelegramSender(WebhookTarget bot, WebhookSettings settings) {
     static final String DEFAULT_API = "https://api.telegram.org";
 
     private static final int MAX_RESPONSE_BYTES = 64 << 10;
-    private static final long MAX_PAUSE_SECONDS = 3600;
 
     /**
      * Sends one message and returns the HTTP status as text.
@@ -36,7 +35,7 @@ record TelegramSender(WebhookTarget bot, WebhookSettings settings) {
                 .header("Content-Type", "application/json")
                 .body(body(cluster, event));
         try (OutboundResponse response = request.send(WebhookSender.LONGEST)) {
-            JsonNode answer = parse(response.bytes(MAX_RESPONSE_BYTES));
+            JsonNode answer = response.json(MAX_RESPONSE_BYTES);
             if (!answer.path("ok").asBoolean(false)) {
                 throw refusal(response.status(), answer.path("parameters"));
             }
@@ -62,17 +61,8 @@ record TelegramSender(WebhookTarget bot, WebhookSettings settings) {
         return Json.bytes(body);
     }
 
-    private static JsonNode parse(byte[] response) {
-        try {
-            return Json.readTree(response);
-        } catch (ProblemException e) {
-            // A proxy's error page is not JSON.
-            return Json.object();
-        }
-    }
-
     private ProblemException refusal(int status, JsonNode parameters) {
-        long seconds = Math.min(parameters.path("retry_after").asLong(0), MAX_PAUSE_SECONDS);
+        long seconds = Math.min(parameters.path("retry_after").asLong(0), WebhookSender.LONGEST_PAUSE.toSeconds());
         if (seconds > 0) {
             return new ProblemException(new Problem.Unavailable(
                     "Telegram accepts the next message in %d seconds.".formatted(seconds),

@@ -5,6 +5,7 @@ import dev.covey.master.platform.outbound.OutboundException;
 import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.master.platform.outbound.OutboundRequest;
 import dev.covey.master.platform.outbound.OutboundResponse;
+import dev.covey.master.platform.outbound.OutboundRetries;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -16,9 +17,11 @@ import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EffectExecutor;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -27,6 +30,8 @@ import java.util.concurrent.Executor;
 public record WebhookSender(SecretUnsealer unsealer, InstantSource time, List<ShopMessages> shops) {
 
     static final Duration LONGEST = Duration.ofSeconds(15);
+    static final Duration LONGEST_PAUSE = Duration.ofHours(1);
+    private static final int MAX_EXPLANATION_BYTES = 300;
 
     /** Creates a sender that has no messages for shops. */
     public WebhookSender(SecretUnsealer unsealer, InstantSource time) {
@@ -68,11 +73,7 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time, List<Sh
             return "nothing to send";
         }
         OutboundRequest request = signed(target, format, message.id(), body.get());
-        int status = status(target.host(), request);
-        if (status / 100 != 2) {
-            throw failed(target.host(), "it answered with HTTP status " + status);
-        }
-        return "HTTP status " + status;
+        return deliver(target, request);
     }
 
     /** It follows no redirect: a signed message goes only to the configured URL. */
@@ -104,14 +105,36 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time, List<Sh
         }
     }
 
-    private static int status(String host, OutboundRequest request) throws InterruptedException {
+    /** The controllers repeat a message, because its pauses must outlast a change of master. */
+    private static String deliver(WebhookTarget target, OutboundRequest request) throws InterruptedException {
         try (OutboundResponse response = request.send(LONGEST)) {
-            return response.status();
+            String status = "HTTP status " + response.status();
+            if (response.status() / 100 == 2) {
+                return status;
+            }
+            ProblemException refusal =
+                    failed(target.host(), "it answered with " + status + explanation(target, response));
+            throw OutboundRetries.retryAfter(response)
+                    .map(pause -> new ProblemException(new Problem.Unavailable(
+                            refusal.problem().message(), Collections.min(List.of(pause, LONGEST_PAUSE)))))
+                    .orElse(refusal);
         } catch (OutboundException e) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            throw failed(host, String.valueOf(e.getMessage()));
+            throw failed(target.host(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Quotes a short answer, unless it is a page or echoes a part of the URL or the secret. */
+    private static String explanation(WebhookTarget target, OutboundResponse response) {
+        try {
+            String text = new String(response.bytes(MAX_EXPLANATION_BYTES), StandardCharsets.UTF_8)
+                    .replaceAll("[^!-~]+", " ")
+                    .strip();
+            return text.isEmpty() || text.startsWith("<") || target.isEchoedIn(text) ? "" : " (%s)".formatted(text);
+        } catch (OutboundException e) {
+            return "";
         }
     }
 

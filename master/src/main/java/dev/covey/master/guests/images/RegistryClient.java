@@ -104,7 +104,7 @@ final class RegistryClient {
 
     private OutboundResponse fetch(String method, String path, long offset, Duration limit) throws IOException {
         URI url = base.resolve(path);
-        OutboundRetries.Attempt ask =
+        OutboundRetries.Attempt<OutboundResponse> ask =
                 () -> request(method, url, policy, authorization).from(offset).send(limit);
         OutboundResponse response = OutboundRetries.send(ask);
         if (response.status() == 401) {

@@ -1,5 +1,7 @@
 package dev.covey.master.platform.outbound;
 
+import dev.covey.model.ProblemException;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.task.Deadline;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -10,9 +12,10 @@ import java.util.Optional;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
+import tools.jackson.databind.JsonNode;
 
 /** The response to an {@link OutboundRequest}. Closing it ends the connection at once. For one thread; blocks. */
-public final class OutboundResponse implements AutoCloseable {
+public final class OutboundResponse implements AutoCloseable, OutboundRetries.ResponseHead {
 
     private final ClassicHttpResponse response;
     private final Deadline deadline;
@@ -28,7 +31,7 @@ public final class OutboundResponse implements AutoCloseable {
         return OutboundException.of(deadline.hasPassed() ? new InterruptedIOException() : failure);
     }
 
-    /** Returns the HTTP status. */
+    @Override
     public int status() {
         return response.getCode();
     }
@@ -38,7 +41,7 @@ public final class OutboundResponse implements AutoCloseable {
         return status() == 200 || status() == 206;
     }
 
-    /** Returns the first value of a header. */
+    @Override
     public Optional<String> header(String name) {
         return Optional.ofNullable(response.getFirstHeader(name)).map(Header::getValue);
     }
@@ -85,6 +88,15 @@ public final class OutboundResponse implements AutoCloseable {
             throw describe(e);
         }
         return content.toByteArray();
+    }
+
+    /** The same as JSON. Anything else, such as a proxy's error page, gives an empty object. */
+    public JsonNode json(int maxBytes) throws OutboundException {
+        try {
+            return Json.readTree(bytes(maxBytes));
+        } catch (ProblemException e) {
+            return Json.object();
+        }
     }
 
     @Override

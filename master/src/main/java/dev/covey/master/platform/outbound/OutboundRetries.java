@@ -21,23 +21,36 @@ public final class OutboundRetries {
 
     private OutboundRetries() {}
 
+    /** What the policy reads of a response, whichever HTTP client has received it. */
+    public interface ResponseHead {
+
+        /** Returns the HTTP status. */
+        int status();
+
+        /** Returns the first value of a header. */
+        Optional<String> header(String name);
+
+        /** Discards the body. */
+        void close() throws IOException;
+    }
+
     /** Builds a request anew, and sends it. */
     @FunctionalInterface
-    public interface Attempt {
+    public interface Attempt<R extends ResponseHead> {
         /** Returns once the head of the response has come. */
-        OutboundResponse send() throws IOException;
+        R send() throws IOException;
     }
 
     /**
      * Returns the first response that is final, or else the last one, so that the caller can read the service's
-     * explanation. It repeats after a broken connection and after a status such as 429 or 503. A service that asks for
-     * a pause of over a minute is not asked again.
+     * explanation. It repeats after a broken connection, after a status such as 429 or 503, and once after silence. A
+     * service that asks for a pause of over a minute is not asked again.
      */
-    public static OutboundResponse send(Attempt attempt) throws IOException {
+    public static <R extends ResponseHead> R send(Attempt<R> attempt) throws IOException {
         for (int number = 1; ; number++) {
             Duration pause = backoff(number);
             try {
-                OutboundResponse response = attempt.send();
+                R response = attempt.send();
                 pause = retryAfter(response).orElse(pause);
                 if (!PASSING_STATUSES.contains(response.status())
                         || number == ATTEMPTS
@@ -46,7 +59,7 @@ public final class OutboundRetries {
                 }
                 response.close();
             } catch (OutboundException e) {
-                if (!e.isBrokenConnection() || number == ATTEMPTS) {
+                if (number >= e.worthAttempts()) {
                     throw e;
                 }
             }
@@ -66,8 +79,8 @@ public final class OutboundRetries {
         }
     }
 
-    /** The header has seconds or a date (RFC 9110, 10.2.3). A date counts from the server's own. */
-    private static Optional<Duration> retryAfter(OutboundResponse response) {
+    /** Returns the pause that a response asks for, in seconds or as a date after its own (RFC 9110, 10.2.3). */
+    public static Optional<Duration> retryAfter(ResponseHead response) {
         Optional<String> asked = response.header("Retry-After");
         return asked.filter(text -> text.matches("[0-9]{1,9}"))
                 .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)))

@@ -1,14 +1,15 @@
 package dev.covey.master.vpn.split;
 
-import dev.covey.master.platform.outbound.OutboundException;
 import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.master.platform.outbound.OutboundRequest;
 import dev.covey.master.platform.outbound.OutboundResponse;
+import dev.covey.master.platform.outbound.OutboundRetries;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Effect;
 import dev.covey.runtime.control.EffectExecutor;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -40,13 +41,15 @@ public record SplitListDownload(String id, String row, List<String> urls) implem
     }
 
     private static String fetch(String url) {
-        var request = new OutboundRequest("GET", URI.create(url), OutboundPolicy.ADMINISTRATOR).followingRedirects();
-        try (OutboundResponse response = request.send(TIMEOUT)) {
+        try (OutboundResponse response =
+                OutboundRetries.send(() -> new OutboundRequest("GET", URI.create(url), OutboundPolicy.ADMINISTRATOR)
+                        .followingRedirects()
+                        .send(TIMEOUT))) {
             if (response.status() != 200) {
                 throw failed(url, "answered with status " + response.status());
             }
             return new String(response.bytes(MAX_SOURCE_BYTES), StandardCharsets.UTF_8);
-        } catch (OutboundException e) {
+        } catch (IOException e) {
             throw failed(url, "cannot be read from the active master: " + e.getMessage());
         }
     }

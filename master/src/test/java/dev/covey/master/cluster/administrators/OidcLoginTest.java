@@ -156,6 +156,15 @@ final class OidcLoginTest {
     }
 
     @Test
+    void withoutGroupsAVerifiedAddressGivesTheRole() {
+        save(settings(provider.issuer, "maria@example.org=admin")
+                .put("groupsClaim", OidcSettings.usualClaim("https://accounts.google.com")));
+        assertThat(logIn("2 maria unverified").code()).isEqualTo("oidc_no_role");
+        assertThat(logIn("3 sam").code()).isEqualTo("oidc_no_role");
+        assertThat(session(browser(logIn("1 maria")), "role")).isEqualTo("admin");
+    }
+
+    @Test
     void aProvidersUserGetsNoOtherAccountAndNoPassword() {
         root.post("/v1/admins", "{\"name\":\"oidc-anna\"}");
         List<TestApiClient> browsers = Stream.of("a1 anna desk", "2 anna desk", "3 ../\u202e:reset desk")

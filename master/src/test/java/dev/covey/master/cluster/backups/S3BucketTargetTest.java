@@ -3,17 +3,15 @@ package dev.covey.master.cluster.backups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.covey.master.TestPrograms;
 import dev.covey.master.cluster.backups.BackupTarget.Stored;
+import dev.covey.master.platform.outbound.UnsteadyServer;
 import dev.covey.runtime.time.Clock;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +19,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -107,28 +104,25 @@ class S3BucketTargetTest {
     }
 
     @Test
-    void aPassingErrorOfTheServiceFailsNoUpload() throws IOException, InterruptedException {
-        List<String> received = new CopyOnWriteArrayList<>();
-        HttpServer busy =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", exchange -> {
-                    try (exchange) {
-                        received.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-                        exchange.sendResponseHeaders(received.size() == 1 ? 503 : 200, -1);
-                    }
-                });
-        busy.start();
-        try {
-            URI endpoint = URI.create("http://127.0.0.1:" + busy.getAddress().getPort());
-            new S3BucketTarget(
-                            new S3Credentials(endpoint, "us-east-1", "id", "secret"),
-                            "lab",
-                            "",
-                            InstantSource.fixed(Server.now()))
-                    .put("one.backup", Files.writeString(disk.resolve("file"), "all of it"));
-        } finally {
-            busy.stop(0);
+    void passingFaultsOfTheServiceFailNoUploadAndNoList() throws IOException, InterruptedException {
+        try (var service = new UnsteadyServer(new byte[1])) {
+            var bucket = new S3BucketTarget(
+                    new S3Credentials(service.listen(), "us-east-1", "id", "secret"),
+                    "lab",
+                    "",
+                    InstantSource.fixed(Server.now()));
+            service.refusing(503, "", "<Code>SlowDown</Code>").hangingUp();
+            bucket.put("one.backup", Files.writeString(disk.resolve("file"), "all of it"));
+            assertThat(service.bodies).containsExactly("all of it", "all of it", "all of it");
+
+            String page = "<ListBucketResult><Contents><Key>%s</Key><Size>1</Size></Contents>%s</ListBucketResult>";
+            service.page(page.formatted(
+                            "a", "<IsTruncated>true</IsTruncated><NextContinuationToken>b/</NextContinuationToken>"))
+                    .refusing(429, "1", "")
+                    .page(page.formatted("b", "<IsTruncated>false</IsTruncated>"));
+            assertThat(bucket.list()).extracting(Stored::name).containsExactly("a", "b");
+            assertThat(service.targets.getLast()).contains("continuation-token=b%2F");
         }
-        assertThat(received).containsExactly("all of it", "all of it");
     }
 
     @Test

@@ -43,7 +43,8 @@ final class EmailSenderTest {
                 "covey",
                 Optional.of(ResourceSeeder.sealed("correct horse")),
                 "covey@example.org",
-                List.of("ops@example.org"));
+                List.of("ops@example.org"),
+                Optional.empty());
         new ResourceSeeder(store)
                 .cluster("c")
                 .change(CoreKinds.OWN_CLUSTER, "c", spec -> spec.with(Optional.of(settings)));

@@ -47,6 +47,9 @@ public final class FakeMailServer implements AutoCloseable {
     /** Messages that were taken. */
     public final BlockingQueue<String> taken = new LinkedBlockingQueue<>();
 
+    /** The ways to log in that it offers. */
+    volatile String mechanisms = "PLAIN LOGIN";
+
     private final CertificateAuthority authority;
     private final SSLContext tls;
     private final ServerSocket serverSocket;
@@ -139,7 +142,7 @@ public final class FakeMailServer implements AutoCloseable {
                 .map(Map.Entry::getValue)
                 .findFirst()
                 .orElseGet(() -> switch (line.split(" ", 2)[0]) {
-                    case "EHLO" -> encrypted ? "250-played\r\n250 AUTH PLAIN LOGIN" : "250-played\r\n250 STARTTLS";
+                    case "EHLO" -> encrypted ? "250-played\r\n250 AUTH " + mechanisms : "250-played\r\n250 STARTTLS";
                     case "STARTTLS" -> "220 go ahead";
                     case "AUTH" -> "235 2.7.0 welcome";
                     case "DATA" -> "354 go ahead";

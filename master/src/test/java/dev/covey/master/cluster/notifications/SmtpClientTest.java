@@ -3,11 +3,14 @@ package dev.covey.master.cluster.notifications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.covey.master.platform.outbound.UnsteadyServer;
 import dev.covey.model.ProblemException;
 import dev.covey.model.cluster.MailSettings;
 import dev.covey.model.cluster.MailSettings.Security;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -28,6 +31,8 @@ final class SmtpClientTest {
 
     private FakeMailServer server = new FakeMailServer("127.0.0.1");
 
+    private Optional<MailSettings.OauthApplication> oauth = Optional.empty();
+
     @AfterEach
     void stop() {
         server.close();
@@ -41,7 +46,8 @@ final class SmtpClientTest {
                 "covey",
                 Optional.of(ResourceSeeder.sealed(PASSWORD)),
                 "covey@example.org",
-                List.of(to));
+                List.of(to),
+                oauth);
     }
 
     private String send(Security security, String... to) throws Exception {
@@ -83,6 +89,24 @@ final class SmtpClientTest {
     void aFailedLoginIsReportedWithoutThePassword() {
         server.answers.put("AUTH", "535 5.7.8 '" + PASSWORD + "' is wrong");
         assertThat(refusal()).contains("let 'covey' log in", "5.7.8").doesNotContain(PASSWORD);
+    }
+
+    @Test
+    void aServerThatOffersOnlyOauthGetsAToken() throws Exception {
+        server.mechanisms = "XOAUTH2";
+        assertThat(refusal()).contains("--oauth-url");
+        try (var provider = new UnsteadyServer(Json.utf8("{\"access_token\": \"token-7\"}"))) {
+            oauth = Optional.of(new MailSettings.OauthApplication(provider.listen() + "token", "app"));
+            provider.refusing(401, "", "{\"error_description\": \"AADSTS7000215: '%s' is wrong\"}".formatted(PASSWORD));
+            assertThat(refusal()).contains("AADSTS7000215").doesNotContain(PASSWORD);
+            provider.refusing(503, "", "");
+            assertThat(send(Security.STARTTLS, "ops@example.org")).startsWith("250");
+            assertThat(provider.bodies.getLast())
+                    .contains("grant_type=client_credentials&client_id=app&client_secret=correct+horse&");
+        }
+        assertThat(server.heard)
+                .contains("AUTH XOAUTH2 "
+                        + Base64.getEncoder().encodeToString(Json.utf8("user=covey\1auth=Bearer token-7\1\1")));
     }
 
     @Test

@@ -95,6 +95,25 @@ class WebhookControllerTest {
     }
 
     @Test
+    void aReceiverThatStaysBusyGetsItsPausesAndIsReported() {
+        isSetUp();
+        happens(Severity.ALARM, "node x is lost");
+        bench.pass(NotificationController.SETTLED.plusSeconds(1));
+        for (int attempt = 1; attempt <= 2; attempt++) {
+            bench.started
+                    .getLast()
+                    .end()
+                    .completeExceptionally(
+                            new ProblemException(new Problem.Unavailable("busy", Duration.ofSeconds(90))));
+            bench.settle().pass(Duration.ofSeconds(88));
+            assertThat(bench.started).hasSize(attempt);
+            assertThat(CurrentFindings.types(bench, "webhook_")).hasSize(attempt - 1);
+            bench.pass(Duration.ofSeconds(3));
+        }
+        assertThat(bench.started).hasSize(3);
+    }
+
+    @Test
     void aChangeOfTheWebhookEndsTheBackoffOnce() {
         isSetUp();
         happens(Severity.ALARM, "node x is lost");

@@ -1,16 +1,23 @@
 package dev.covey.master.cluster.notifications;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.covey.master.platform.outbound.UnsteadyServer;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.master.vpn.limits.UserLimitController;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.Key;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.cluster.CoreKinds;
+import dev.covey.model.cluster.EventSpec;
 import dev.covey.model.cluster.WebhookSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineFixture;
@@ -22,6 +29,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
@@ -107,6 +115,39 @@ final class WebhookTest {
 
         assertThat(root.delete(WEBHOOK).status()).isEqualTo(204);
         assertThat(root.get(WEBHOOK).status()).isEqualTo(404);
+    }
+
+    @Test
+    void aRefusalKeepsTheReceiversExplanationUnlessThatEchoesTheUrl() throws IOException {
+        try (var receiver = new UnsteadyServer(new byte[1])) {
+            root.post(
+                    ALL,
+                    settings().replaceFirst("http://[^/]*/", receiver.listen().toString()));
+            receiver.refusing(400, "", "no_text\n")
+                    .refusing(404, "", "Cannot POST /Hidden%2Dpath")
+                    .hangingUp()
+                    .refusing(429, "90", "");
+            assertThat(root.post(WEBHOOK + ":test", "").text()).contains("HTTP status 400 (no_text)");
+            assertThat(root.post(WEBHOOK + ":test", "").text()).contains("HTTP status 404.");
+            assertThat(root.post(WEBHOOK + ":test", "").text()).contains("the connection broke");
+            Resources resources = new Resources(fixture.store.view());
+            var event = new EventSpec(EventSpec.Severity.ALARM, "test", "", "text");
+            var delivery = new WebhookEffect(
+                    "row",
+                    resources.find(CoreKinds.WEBHOOK, "pager").id(),
+                    WebhookMessage.of(new Resource<>(
+                            CoreKinds.EVENT,
+                            ResourceMeta.first("e1", "e1", Instant.EPOCH),
+                            event,
+                            Optional.empty(),
+                            1)));
+            var sender = new WebhookSender((_, secret) -> ResourceSeeder.open(secret), fixture.time);
+            assertThat(catchThrowableOfType(ProblemException.class, () -> sender.send(resources, delivery))
+                            .problem())
+                    .isInstanceOfSatisfying(
+                            Problem.Unavailable.class,
+                            busy -> assertThat(busy.retryAfter()).hasSeconds(90));
+        }
     }
 
     @Test

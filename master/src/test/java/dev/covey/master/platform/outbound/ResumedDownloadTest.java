@@ -2,10 +2,7 @@ package dev.covey.master.platform.outbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Random;
@@ -20,24 +17,25 @@ final class ResumedDownloadTest {
 
     private final byte[] file = new byte[300_000];
     private final UnsteadyServer service;
-    private final HttpServer server;
+    private final URI url;
+    private Duration silence = Duration.ofMinutes(1);
 
     ResumedDownloadTest() throws IOException {
         new Random(1).nextBytes(file);
         service = new UnsteadyServer(file);
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", service::answer);
-        server.start();
+        url = service.listen();
     }
 
     @AfterEach
     void stop() {
-        server.stop(0);
+        service.close();
     }
 
     private OutboundResponse open(long offset) throws IOException {
-        URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
+
         return OutboundRetries.send(() -> new OutboundRequest("GET", url, OutboundPolicy.ADMINISTRATOR)
                 .from(offset)
+                .silentForAtMost(silence)
                 .send(Duration.ofMinutes(1)));
     }
 
@@ -57,6 +55,14 @@ final class ResumedDownloadTest {
 
         assertThat(download()).isEqualTo(file);
         assertThat(service.ranges).containsExactly("", "", "", "bytes=100000-", "bytes=100000-", "bytes=150000-");
+    }
+
+    @Test
+    void aServerThatStallsIsAskedAgain() throws IOException {
+        silence = Duration.ofSeconds(3);
+        service.silent().stallingAfter(100_000);
+        assertThat(download()).isEqualTo(file);
+        assertThat(service.ranges).contains("bytes=100000-");
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.covey.cli.output.CellFormatter;
 import dev.covey.model.json.Json;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -80,17 +81,39 @@ public final class MailCommands {
         @Option(names = "--password-stdin", description = "Read the password from standard input.")
         boolean passwordFromInput;
 
+        @ArgGroup(exclusive = false)
+        @Nullable
+        OauthOptions oauth;
+
         Api.SetMailServerRequest body() {
             Api.SetMailServerRequest body = new Api.SetMailServerRequest()
                     .server(server)
                     .port(port)
                     .security(security)
                     .user(user);
+            if (oauth != null) {
+                body.editOauth().tokenUrl(oauth.url).clientId(oauth.client);
+            }
             if (passwordFromInput) {
                 body.password(SecretReader.fromInput());
             }
             return body;
         }
+    }
+
+    /** The options for a login with a token. */
+    static final class OauthOptions {
+
+        @Option(
+                names = "--oauth-url",
+                paramLabel = "URL",
+                required = true,
+                description =
+                        "For Microsoft 365: the token URL of your tenant. The password is then the application's secret.")
+        String url = "";
+
+        @Option(names = "--oauth-client", paramLabel = "ID", required = true, description = "The application's id.")
+        String client = "";
     }
 
     @Command(name = "test", description = "Sends a test email and prints the server's reply.")

@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.certificates.acme;
 
+import dev.covey.master.platform.outbound.OutboundException;
 import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.model.ProblemException;
 import dev.covey.model.cluster.AcmeSettings;
@@ -73,7 +74,8 @@ public final class AcmeClient {
 
     private Order place(List<String> names) {
         try {
-            Session session = new Session(settings.directory());
+            URI directory = URI.create(settings.directory());
+            Session session = new Session(directory, new RetryingProvider(new Session(directory).provider()));
             session.networkSettings().setTimeout(ANSWERED_WITHIN);
             session.networkSettings().setProxySelector(new CheckingSelector());
             AccountBuilder builder =
@@ -93,7 +95,7 @@ public final class AcmeClient {
             }
             return order.create();
         } catch (AcmeException | IllegalArgumentException e) {
-            throw failed("to accept the order", String.valueOf(e.getMessage()));
+            throw failed("to accept the order", reason(e));
         }
     }
 
@@ -115,7 +117,7 @@ public final class AcmeClient {
                 }
             }
         } catch (AcmeException e) {
-            throw failed("to validate the domain names", String.valueOf(e.getMessage()));
+            throw failed("to validate the domain names", reason(e));
         }
     }
 
@@ -138,7 +140,7 @@ public final class AcmeClient {
             }
             return new Issued(PemCodec.text(order.getCertificate().getCertificateChain()), key);
         } catch (AcmeException e) {
-            throw failed("to issue the certificate", String.valueOf(e.getMessage()));
+            throw failed("to issue the certificate", reason(e));
         }
     }
 
@@ -159,6 +161,11 @@ public final class AcmeClient {
 
     private static KeyPair pair(P256Key key) {
         return new KeyPair(key.publicKey(), key.privateKey());
+    }
+
+    private static String reason(Exception failure) {
+        return String.valueOf(
+                (failure.getCause() instanceof OutboundException network ? network : failure).getMessage());
     }
 
     private static String detail(Problem problem) {

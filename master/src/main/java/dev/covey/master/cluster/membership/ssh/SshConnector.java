@@ -10,12 +10,14 @@ import java.net.SocketAddress;
 import java.security.PublicKey;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.apache.sshd.client.SshClient;
 import org.apache.sshd.client.session.ClientSession;
+import org.apache.sshd.client.session.ClientSession.ClientSessionEvent;
 import org.apache.sshd.common.AttributeRepository;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.digest.BuiltinDigests;
@@ -64,9 +66,12 @@ public final class SshConnector implements AutoCloseable {
     public SshHostKey hostKey(SshTarget target) {
         HostKey hostKey = new HostKey(KEY_TYPES.getFirst(), null);
         try (ClientSession session = connect(target, hostKey)) {
-            session.auth().verify(LOGIN);
+            // OpenSSH blocks an address after a few attempts to log in, so this makes none.
+            var _ = session.waitFor(EnumSet.of(ClientSessionEvent.WAIT_AUTH, ClientSessionEvent.CLOSED), LOGIN);
+            if (hostKey.seen == null) {
+                throw new IOException("the server has presented no host key");
+            }
         } catch (IOException e) {
-            // Logging in without credentials fails; the host key was presented before that.
             if (hostKey.seen == null) {
                 throw unreachable(target, e);
             }
