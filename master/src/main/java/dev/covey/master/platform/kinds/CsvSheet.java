@@ -22,7 +22,9 @@ final class CsvSheet {
     private static final Pattern EDGES = Pattern.compile("^[\\h\\v]++|(?<![\\h\\v])[\\h\\v]++$");
     private static final int MAX_TITLE_CHARS = 4096;
     private static final Pattern SUM =
-            Pattern.compile("(?iu)((grand|sub) ?)?(totals?|sum|summe|gesamt|итого|всего|合计|总计):?");
+            Pattern.compile("(?iu)((grand|sub) ?)?(totals?|sum|summe|gesamt|итого|всего|合计|总计):?( ?\\(.*\\))?");
+
+    private static final Pattern ROUNDED = Pattern.compile("[0-9][.,][0-9]+E\\+[0-9]+");
 
     /** One row, with its number in the spreadsheet and its cells by column. */
     record SheetRow(int number, Map<String, String> cells) {}
@@ -87,6 +89,12 @@ final class CsvSheet {
         }
         // An export says of each row whether it is enabled, so it may have such a name.
         String name = stripped(cells.getOrDefault(SettingsTable.NAME, ""));
+        if (ROUNDED.matcher(name).matches()) {
+            throw HttpErrors.malformed(
+                    "malformed_csv",
+                    "Row %d, '%s', is a number that has lost its last digits. Format the names as text, and type it again."
+                            .formatted(number, name));
+        }
         if (SUM.matcher(name).matches()
                 && !stripped(cells.getOrDefault("enabled", "")).matches("(?i)true|false")) {
             throw HttpErrors.malformed(

@@ -109,7 +109,8 @@ record SettingsTable(List<SettingField> settings, List<String> keptIfEmpty, List
             String name =
                     DisplayNames.normalized(CsvSheet.stripped(cells.remove(NAME).asString()));
             FieldChecks.require(!name.isEmpty(), "csv", "has no name in row " + row.number() + ".");
-            FieldChecks.require(!items.containsKey(name), "csv", "repeats a name in row " + row.number() + ".");
+            FieldChecks.require(
+                    !items.containsKey(name), "csv", "repeats the name '%s' in row %d.".formatted(name, row.number()));
             items.put(name, new BulkRequest.Item(name, Optional.empty(), Optional.of(cells.without(shown))));
         }
         return List.copyOf(items.values());

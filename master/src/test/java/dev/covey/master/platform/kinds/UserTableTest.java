@@ -138,6 +138,8 @@ final class UserTableTest {
                         .path("detail")
                         .asString())
                 .startsWith("Row 5, 'Total', looks like a sum.");
+        assertThat(load("name\nTotal (3 users)", "").path("detail").asString()).contains("looks like a sum");
+        assertThat(load("name\n1.23457E+11", "").path("detail").asString()).contains("lost its last digits");
         assertThat(load("name,expiresAt,telegramId\nanna,01/02/2040,\nben,,1.23457E+11", "")
                         .findValuesAsString("detail"))
                 .satisfiesExactly(
