@@ -19,7 +19,7 @@ final class TestSelectionTest {
     @Test
     void everyConcreteClassWithTestsIsInAJob() {
         List<String> withTests = lines("""
-                        grep -rlE '^ *@(Parameterized|Repeated)?Test|extends [A-Za-z]*Conform' \\
+                        grep -rlE '^ *@(Parameterized|Repeated)?Test(Factory)?\\b|extends [A-Za-z]*Conform' \\
                             [a-z]*/src/test/java | xargs grep -L '^[a-z ]*abstract class' |
                             sed 's:.*/java/::; s/.java$//' | tr / .
                         """);
@@ -48,8 +48,11 @@ final class TestSelectionTest {
         List<String> nightly = lines("sed -n 's/.*--shard=//p' .github/workflows/long.yml");
 
         assertThat(nightly).isEqualTo(lines("grep -o '^[0-9]*' tools/test/shards.txt | uniq"));
-        assertThat(lines("for n in %s; do shard $n; done | grep -v ^-".formatted(String.join(" ", nightly))))
-                .hasSameElementsAs(lines("grep -rlE '^ *@Tag..(long|heat)' [a-z]*/src/test | xargs basename -s .java"));
+        List<String> slow = lines("grep -rlE '^ *@Tag..(long|heat)' [a-z]*/src/test | xargs basename -s .java");
+        String each = "for n in %s; do %%s shard $n; done | grep -v ^-".formatted(String.join(" ", nightly));
+        assertThat(lines(each.formatted(""))).containsAll(slow);
+        // With the programs of another suite, a shard also repeats quick tests.
+        assertThat(lines(each.formatted("[[ $(shard $n) == *--suite* ]] ||"))).isSubsetOf(slow);
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.covey.node.doctor;
 import dev.covey.agent.guests.network.wireguard.WireGuardDriver;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.KernelFiles;
-import dev.covey.agent.platform.packages.InstalledVersion;
 import dev.covey.agent.platform.packages.SystemPackages;
 import dev.covey.cli.api.Api;
 import dev.covey.model.PluralForms;
@@ -52,7 +51,7 @@ public record WorkerChecks(NodeFile node, HostPrograms programs, Clock clock) {
             }
             findings.add(optional(ProgramSet.BACKUPS, "backups of instances"));
         }
-        purposes.ifPresent(own -> findings.addAll(versions(own)));
+        purposes.flatMap(this::versions).ifPresent(findings::add);
         tunnel().ifPresent(findings::add);
         selinux().ifPresent(findings::add);
         return findings;
@@ -65,6 +64,10 @@ public record WorkerChecks(NodeFile node, HostPrograms programs, Clock clock) {
     private CheckResult required(Collection<NodePurpose> purposes) {
         List<ProgramSet> sets = ProgramSet.forPurposes(purposes);
         var missing = SystemPackages.missing(programs, sets);
+        List<String> outdated = SystemPackages.outdated(programs, sets);
+        if (missing.isEmpty() && !outdated.isEmpty()) {
+            return CheckResult.warn("programs", "one is not used", String.join(" ", outdated));
+        }
         return missing.isEmpty()
                 ? CheckResult.ok(
                         "programs",
@@ -72,28 +75,24 @@ public record WorkerChecks(NodeFile node, HostPrograms programs, Clock clock) {
                 : CheckResult.warn("programs", "missing: " + SystemPackages.names(missing), "Run " + prepare("") + ".");
     }
 
-    private List<CheckResult> versions(List<NodePurpose> purposes) {
+    private Optional<CheckResult> versions(List<NodePurpose> purposes) {
         List<ProgramSet> sets = new ArrayList<>(ProgramSet.forPurposes(purposes));
         if (purposes.contains(NodePurpose.INSTANCES)) {
             sets.addAll(List.of(ProgramSet.MACHINES, ProgramSet.BACKUPS));
         }
-        List<CheckResult> findings = new ArrayList<>();
-        List<String> usable = new ArrayList<>();
-        for (InstalledVersion program : SystemPackages.versioned(programs, sets)) {
-            program.description()
-                    .ifPresent(found -> program.objection()
-                            .ifPresentOrElse(
-                                    why -> findings.add(CheckResult.warn("versions", found + " is not used", why)),
-                                    () -> usable.add(found)));
-        }
-        if (!usable.isEmpty()) {
-            findings.add(CheckResult.ok("versions", String.join(", ", usable)));
-        }
-        return findings;
+        return SystemPackages.versioned(programs, sets).stream()
+                .filter(program -> program.objection().isEmpty())
+                .flatMap(program -> program.description().stream())
+                .reduce((one, other) -> one + ", " + other)
+                .map(usable -> CheckResult.ok("versions", usable));
     }
 
     /** Many workers never need these. */
     private CheckResult optional(ProgramSet set, String work) {
+        List<String> outdated = SystemPackages.outdated(programs, List.of(set));
+        if (!outdated.isEmpty()) {
+            return CheckResult.warn(work, "not possible", String.join(" ", outdated));
+        }
         var missing = SystemPackages.missing(programs, List.of(set));
         return missing.isEmpty()
                 ? CheckResult.ok(work, "can run here")

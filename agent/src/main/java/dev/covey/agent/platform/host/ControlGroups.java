@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -117,25 +118,25 @@ public final class ControlGroups {
         return members("cpu", container, Files.exists(root.resolve("cgroup.controllers")) ? "cgroup.threads" : "tasks");
     }
 
+    /** crun and a container's own systemd move all processes into subgroups, of which it may create any number. */
     private List<String> members(String controller, String container, String list) {
+        List<Path> seen = new ArrayList<>();
         try {
-            return members(group(hierarchy(controller), container), list, MAX_DEPTH)
-                    .limit(MAX_THREADS)
-                    .toList();
+            seen.add(group(hierarchy(controller), container));
         } catch (IOException e) {
             return List.of();
         }
-    }
-
-    /** crun and a container's own systemd move all processes into subgroups. */
-    private static Stream<String> members(Path group, String list, int depth) {
-        String own = KernelFiles.read(group.resolve(list));
-        if (!own.isEmpty() || depth == 0) {
-            return own.lines();
+        List<String> members = new ArrayList<>();
+        for (int i = 0; i < Math.min(seen.size(), MAX_THREADS) && members.size() < MAX_THREADS; i++) {
+            String own = KernelFiles.read(seen.get(i).resolve(list));
+            own.lines().limit(MAX_THREADS - (long) members.size()).forEach(members::add);
+            if (own.isEmpty()) {
+                Stream.of(Objects.requireNonNullElse(seen.get(i).toFile().listFiles(File::isDirectory), new File[0]))
+                        .limit(MAX_THREADS)
+                        .forEach(child -> seen.add(child.toPath()));
+            }
         }
-        return Stream.of(Objects.requireNonNullElse(group.toFile().listFiles(File::isDirectory), new File[0]))
-                .limit(MAX_THREADS)
-                .flatMap(child -> members(child.toPath(), list, depth - 1));
+        return List.copyOf(members);
     }
 
     /**

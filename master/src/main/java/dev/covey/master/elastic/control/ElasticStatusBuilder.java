@@ -45,7 +45,7 @@ public record ElasticStatusBuilder(
     ClusterStatus withoutLoadBalancer() {
         return status(
                 State.DEGRADED,
-                "No worker can run a load balancer on port %d: install HAProxy on one where that port is free."
+                "No worker can run a load balancer on port %d: install HAProxy on one where that port is free. If it has HAProxy, 'covey doctor' there says whether that is too old."
                                 .formatted(spec.listener().port())
                         + " It needs the purpose balancer.");
     }
