@@ -72,6 +72,14 @@ test("mail is set up and tested", async ({ page, enter }) => {
   await expect(page.getByText("Mail is set up")).toBeVisible();
   await send.click();
   await expect(page.getByText("queued as 4F2")).toBeVisible();
+  await page.getByRole("switch", { name: "Use OAuth" }).click();
+  await page.getByLabel("User").fill("covey@example.org");
+  await page.getByLabel("Password").fill("secret");
+  await page.getByLabel("Token URL").fill("https://login.example.org/token");
+  await page.getByLabel("Application id").fill("app");
+  await page.getByRole("button", { name: "Save", exact: true }).click();
+  await expect(page.getByText("Leave empty to keep the current one.")).toBeVisible();
+  await expect(page.getByLabel("Token URL")).toHaveValue("https://login.example.org/token");
   await page.getByRole("button", { name: "Send no more mail" }).click();
   await expect(send).toHaveAttribute("aria-disabled", "true");
 });

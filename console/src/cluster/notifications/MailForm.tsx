@@ -3,7 +3,7 @@ import { apiPath } from "~/platform/api/paths";
 import type { Cluster } from "~/platform/api/types/cluster";
 import { RECIPIENTS } from "~/platform/forms/codecs";
 import { useAction } from "~/platform/forms/useAction";
-import { useForm } from "~/platform/forms/useForm";
+import { useEnclosingForm, useForm } from "~/platform/forms/useForm";
 import { useLive } from "~/platform/live/hooks";
 import { FieldRow } from "~/platform/ui/Field";
 import { showToast } from "~/platform/ui/toasts";
@@ -17,7 +17,9 @@ const SECURITY = {
 
 export function MailForm({ self }: { self: Cluster }) {
   const { store } = useLive();
-  const form = useForm("SetMailServerRequest", self.mail ?? { security: "starttls" });
+  const form = useForm("SetMailServerRequest", self.mail ?? { security: "starttls" }, {
+    withOauth: self.mail?.oauth !== undefined,
+  });
   const action = useAction(sender("PUT", apiPath("mail")), (next) => {
     store.put("clusters", next);
     showToast("Mail is set up");
@@ -49,15 +51,8 @@ export function MailForm({ self }: { self: Cluster }) {
           hint={self.mail?.user ? "Leave empty to keep the current one." : undefined}
         />
       </FieldRow>
-      <FieldRow>
-        <form.Text
-          name="oauth.tokenUrl"
-          label="OAuth token URL"
-          optional
-          hint="Only for Microsoft 365. The password is then the application's secret."
-        />
-        <form.Text name="oauth.clientId" label="OAuth client id" optional />
-      </FieldRow>
+      <form.Switch name="withOauth" label="Use OAuth, for Microsoft 365" />
+      {form.values.withOauth ? <OauthFields /> : null}
       <form.Text name="from" label="Sender" placeholder="covey@example.org" />
       <form.Text
         name="to"
@@ -67,5 +62,19 @@ export function MailForm({ self }: { self: Cluster }) {
         placeholder="anna@example.org, ben@example.org"
       />
     </SettingsForm>
+  );
+}
+
+function OauthFields() {
+  const form = useEnclosingForm<"SetMailServerRequest">();
+  return (
+    <FieldRow>
+      <form.Text name="oauth.tokenUrl" label="Token URL" />
+      <form.Text
+        name="oauth.clientId"
+        label="Application id"
+        hint="Give its secret as the password."
+      />
+    </FieldRow>
   );
 }

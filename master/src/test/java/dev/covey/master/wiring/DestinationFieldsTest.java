@@ -60,6 +60,9 @@ final class DestinationFieldsTest {
             Map.entry("link.address", LINK + "'address': 'HOST'}}"),
             Map.entry("link.otherAddresses", LINK + "'address': 'a.example', 'otherAddresses': ['HOST']}}"),
             Map.entry("mail server", "{'server': 'ADDRESS', 'from': 'a@example.org', 'to': ['b@example.org']}"),
+            Map.entry(
+                    "mail oauth.tokenUrl",
+                    "{'server': 'a.example', 'from': 'a@example.org', 'to': ['b@example.org'], 'oauth': {'clientId': 'c', 'tokenUrl': 'https://HOST/'}}"),
             Map.entry("webhooks\\S* url", "{'name': 'w', 'url': 'https://HOST/', 'secret': 's'}"),
             Map.entry("dns-name server", "{'server': 'HOST', 'name': 'a.example', 'keyName': 'k', 'secret': 'AAAA'}"),
             Map.entry("backups endpoint", "{'to': 's3://b', 'endpoint': 'https://HOST'}"),

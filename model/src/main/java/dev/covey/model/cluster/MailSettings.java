@@ -65,7 +65,8 @@ public record MailSettings(
         public OauthApplication {
             FieldChecks.text("tokenUrl", tokenUrl, 1, 2048);
             FieldChecks.that(
-                    tokenUrl.matches("(https://[\\w.-]+|http://127\\.0\\.0\\.1)(:[0-9]{1,5})?/[\\w./~-]*"),
+                    tokenUrl.matches(
+                            "(https://([A-Za-z0-9.-]+|\\[[0-9a-f:.]+])|http://127\\.0\\.0\\.1)(:[0-9]{1,5})?/[\\w./~-]*"),
                     "tokenUrl",
                     "a URL such as https://login.microsoftonline.com/TENANT/oauth2/v2.0/token",
                     tokenUrl);

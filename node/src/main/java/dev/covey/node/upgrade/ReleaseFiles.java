@@ -73,9 +73,10 @@ final class ReleaseFiles {
                         .silentForAtMost(SILENCE)
                         .send(timeout));
         if (!response.hasFile()) {
-            response.close();
-            throw new IOException(file
-                    + (response.status() == 404 ? " does not exist" : " has the HTTP status " + response.status()));
+            try (response) {
+                throw new IOException(
+                        file + (response.status() == 404 ? " does not exist" : " has the " + response.refusal()));
+            }
         }
         return response;
     }

@@ -80,8 +80,8 @@ public record S3BucketTarget(S3Credentials access, String name, String prefix, I
 
     @Override
     public void get(String object, Path into) throws IOException, InterruptedException {
-        try (var answer = new ResumedDownload(offset ->
-                        send(() -> request("GET", uri(object), NOTHING).from(offset), TRANSFER));
+        try (var answer = new ResumedDownload(offset -> send(
+                        () -> request("GET", uri(object), NOTHING).from(offset).send(TRANSFER)));
                 OutputStream out = Files.newOutputStream(into)) {
             answer.copyTo(out, LARGEST);
         }
@@ -93,14 +93,14 @@ public record S3BucketTarget(S3Credentials access, String name, String prefix, I
     }
 
     private static byte[] call(Supplier<OutboundRequest> request, Duration longest) throws IOException {
-        try (OutboundResponse answer = send(request, longest)) {
+        try (OutboundResponse answer = send(() -> request.get().send(longest).buffered(LARGEST_ANSWER))) {
             return answer.bytes(LARGEST_ANSWER);
         }
     }
 
     /** Returns a successful response. */
-    private static OutboundResponse send(Supplier<OutboundRequest> request, Duration longest) throws IOException {
-        OutboundResponse answer = OutboundRetries.send(() -> request.get().send(longest));
+    private static OutboundResponse send(OutboundRetries.Attempt<OutboundResponse> attempt) throws IOException {
+        OutboundResponse answer = OutboundRetries.send(attempt);
         if (answer.status() / 100 == 2) {
             return answer;
         }

@@ -41,6 +41,10 @@ public record MailInput(
      */
     MailSettings after(Optional<MailSettings> before, Function<String, SealedSecret> seal) {
         Optional<SealedSecret> kept = before.filter(this::isLoginOf).flatMap(MailSettings::password);
+        FieldChecks.require(
+                user.isEmpty() || password.isPresent() || kept.isPresent(),
+                "password",
+                "is required for a new server, user or OAuth application.");
         return new MailSettings(
                 server, usedPort(), security, user, password.map(seal).or(() -> kept), from, to, oauth);
     }

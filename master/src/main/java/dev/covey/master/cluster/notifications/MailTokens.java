@@ -30,12 +30,13 @@ final class MailTokens {
                 () -> new OutboundRequest("POST", URI.create(application.tokenUrl()), OutboundPolicy.ADMINISTRATOR)
                         .header("Content-Type", "application/x-www-form-urlencoded")
                         .body(form)
-                        .send(TIMEOUT))) {
+                        .send(TIMEOUT)
+                        .buffered(MAX_RESPONSE_BYTES))) {
             JsonNode answer = response.json(MAX_RESPONSE_BYTES);
             String token = answer.path("access_token").asString("");
             if (token.isEmpty()) {
-                throw new IOException(
-                        answer.path("error_description").asString("it answered with HTTP status " + response.status()));
+                throw new IOException(answer.path("error_description")
+                        .asString("its URL gave no token, with HTTP status " + response.status()));
             }
             return token;
         }

@@ -74,7 +74,7 @@ final class SmtpClient {
             return settings.oauth().isPresent()
                     ? MailTokens.fetch(settings.oauth().get(), password)
                     : password;
-        } catch (IOException e) {
+        } catch (IOException | IllegalArgumentException e) {
             throw new SmtpProblem(settings, password, "").noToken(e);
         }
     }

@@ -70,9 +70,11 @@ record SmtpProblem(MailSettings settings, String password, String code) {
     }
 
     /** Returns the error for an OAuth provider that has given no token. */
-    ProblemException noToken(IOException failure) {
+    ProblemException noToken(Exception failure) {
         return new ProblemException(new Problem.Failed(
-                "mail_failed", "Cannot get a token for the mail server: %s.".formatted(quoted(failure.getMessage()))));
+                "mail_failed",
+                "Cannot get a token for the mail server: %s."
+                        .formatted(quoted(failure.getMessage()).replaceFirst("\\.$", ""))));
     }
 
     /** Describes a partial delivery; empty if no recipient was accepted. */

@@ -17,7 +17,6 @@ import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EffectExecutor;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -31,7 +30,6 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time, List<Sh
 
     static final Duration LONGEST = Duration.ofSeconds(15);
     static final Duration LONGEST_PAUSE = Duration.ofHours(1);
-    private static final int MAX_EXPLANATION_BYTES = 300;
 
     /** Creates a sender that has no messages for shops. */
     public WebhookSender(SecretUnsealer unsealer, InstantSource time) {
@@ -108,12 +106,10 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time, List<Sh
     /** The controllers repeat a message, because its pauses must outlast a change of master. */
     private static String deliver(WebhookTarget target, OutboundRequest request) throws InterruptedException {
         try (OutboundResponse response = request.send(LONGEST)) {
-            String status = "HTTP status " + response.status();
             if (response.status() / 100 == 2) {
-                return status;
+                return "HTTP status " + response.status();
             }
-            ProblemException refusal =
-                    failed(target.host(), "it answered with " + status + explanation(target, response));
+            ProblemException refusal = failed(target.host(), "it answered with " + response.refusal(target.secret()));
             throw OutboundRetries.retryAfter(response)
                     .map(pause -> new ProblemException(new Problem.Unavailable(
                             refusal.problem().message(), Collections.min(List.of(pause, LONGEST_PAUSE)))))
@@ -123,18 +119,6 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time, List<Sh
                 throw new InterruptedException();
             }
             throw failed(target.host(), String.valueOf(e.getMessage()));
-        }
-    }
-
-    /** Quotes a short answer, unless it is a page or echoes a part of the URL or the secret. */
-    private static String explanation(WebhookTarget target, OutboundResponse response) {
-        try {
-            String text = new String(response.bytes(MAX_EXPLANATION_BYTES), StandardCharsets.UTF_8)
-                    .replaceAll("[^!-~]+", " ")
-                    .strip();
-            return text.isEmpty() || text.startsWith("<") || target.isEchoedIn(text) ? "" : " (%s)".formatted(text);
-        } catch (OutboundException e) {
-            return "";
         }
     }
 

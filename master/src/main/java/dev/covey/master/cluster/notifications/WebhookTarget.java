@@ -8,10 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.HexFormat;
-import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -102,14 +99,6 @@ public record WebhookTarget(URI url, String secret) {
         FieldChecks.require(
                 key.length >= 24 && key.length <= 64, "secret", "must be whsec_ followed by 24-64 bytes in base64.");
         return key;
-    }
-
-    /** Returns whether a text has a part of the secret, or of the URL's path or query, which may be secret too. */
-    boolean isEchoedIn(String text) {
-        String lower = text.toLowerCase(Locale.ROOT);
-        return Stream.of(url.getPath(), Objects.toString(url.getQuery(), ""), secret.replace(PREFIX, ""))
-                .flatMap(part -> Stream.of(part.toLowerCase(Locale.ROOT).split("[^a-z0-9]+")))
-                .anyMatch(word -> word.length() > 3 && lower.contains(word));
     }
 
     /** Returns the receiver's host name or address. */

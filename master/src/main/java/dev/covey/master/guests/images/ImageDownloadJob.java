@@ -130,8 +130,9 @@ public record ImageDownloadJob(JobCommandRunner steps, BlobStore images, Pending
                 .silentForAtMost(MAX_SILENCE)
                 .send(MAX_DURATION));
         if (!response.hasFile()) {
-            response.close();
-            throw failed(url, "it answered with status " + response.status());
+            try (response) {
+                throw failed(url, "it answered with " + response.refusal());
+            }
         }
         return response;
     }

@@ -43,6 +43,7 @@ public final class OutboundRequest {
             .build();
 
     private final HttpUriRequestBase request;
+    private final URI url;
     private OutboundPolicy policy;
     private Duration silence = Duration.ofMinutes(1);
     private boolean followsRedirects;
@@ -58,6 +59,7 @@ public final class OutboundRequest {
             throw new IllegalArgumentException("not an HTTP URL");
         }
         this.request = new HttpUriRequestBase(method, url);
+        this.url = url;
         this.policy = policy;
     }
 
@@ -112,7 +114,7 @@ public final class OutboundRequest {
             client.close(CloseMode.IMMEDIATE);
         };
         try {
-            return new OutboundResponse(client.executeOpen(null, request, null), deadline, abort);
+            return new OutboundResponse(client.executeOpen(null, request, null), url, deadline, abort);
         } catch (IOException e) {
             abort.run();
             throw e.getCause() instanceof RedirectException

@@ -44,9 +44,10 @@ public record SplitListDownload(String id, String row, List<String> urls) implem
         try (OutboundResponse response =
                 OutboundRetries.send(() -> new OutboundRequest("GET", URI.create(url), OutboundPolicy.ADMINISTRATOR)
                         .followingRedirects()
-                        .send(TIMEOUT))) {
+                        .send(TIMEOUT)
+                        .buffered(MAX_SOURCE_BYTES))) {
             if (response.status() != 200) {
-                throw failed(url, "answered with status " + response.status());
+                throw failed(url, "answered with " + response.refusal());
             }
             return new String(response.bytes(MAX_SOURCE_BYTES), StandardCharsets.UTF_8);
         } catch (IOException e) {

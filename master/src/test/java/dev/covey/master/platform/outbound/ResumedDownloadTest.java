@@ -66,6 +66,25 @@ final class ResumedDownloadTest {
     }
 
     @Test
+    void aBufferedAnswerThatBreaksIsFetchedAgain() throws IOException {
+        service.cuttingAfter(100_000);
+        try (OutboundResponse response =
+                OutboundRetries.send(() -> new OutboundRequest("GET", url, OutboundPolicy.ADMINISTRATOR)
+                        .send(silence)
+                        .buffered(file.length))) {
+            assertThat(response.bytes(file.length)).isEqualTo(file);
+        }
+    }
+
+    @Test
+    void aRefusalHasTheServersExplanation() throws IOException {
+        service.refusing(503, "3600", "Back at\u001b noon\n");
+        try (OutboundResponse response = open(0)) {
+            assertThat(response.refusal()).isEqualTo("HTTP status 503 (Back at noon), and asks for a pause of 3600 s");
+        }
+    }
+
+    @Test
     void aServerWithoutRangesGivesTheSameFile() throws IOException {
         service.cuttingAfter(100_000).ignoringTheRange();
 

@@ -114,7 +114,7 @@ final class SplitListControllerTest {
         download();
         bench.pass(Duration.ofSeconds(1));
         download();
-        assertThat(status().error()).endsWith("/fr answered with status 404.");
+        assertThat(status().error()).endsWith("/fr answered with HTTP status 404 (missing).");
     }
 
     @Test

@@ -35,8 +35,8 @@ public final class MailCommands {
 
     @Command(
             name = "set",
-            description = "Sets the mail server and recipients. A saved password is kept if the server"
-                    + " and user are unchanged.")
+            description = "Sets the mail server and recipients. A saved password is kept if the server,"
+                    + " the user and the OAuth options are unchanged.")
     void set(
             @Mixin GlobalOptions options,
             @Mixin SmtpOptions smtpOptions,
