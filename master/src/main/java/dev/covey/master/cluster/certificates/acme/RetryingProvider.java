@@ -9,6 +9,7 @@ import java.net.URL;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.shredzone.acme4j.Session;
@@ -58,7 +59,7 @@ final class RetryingProvider extends AbstractAcmeProvider {
                     } catch (IOException e) {
                         throw OutboundException.of(e);
                     }
-                    return new AcmeHead(lastResponse);
+                    return new AcmeHead(Objects.requireNonNull(lastResponse));
                 });
             }
         };
