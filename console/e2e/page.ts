@@ -26,6 +26,9 @@ export function grip(page: Page, inbound: string) {
 export async function drag(page: Page, inbound: string, target: string): Promise<void> {
   // Hovering waits until the map stands still; on a busy machine it may only pause.
   for (let tries = 0; tries < 5; tries += 1) {
+    // Near its edge, the map scrolls for as long as an inbound is held.
+    await page.getByRole("button", { name: "Show all" }).click();
+    await page.getByRole("button", { name: "Zoom out" }).click();
     await grip(page, inbound).hover();
     const to = await page.locator(target).boundingBox();
     if (to === null) {
@@ -43,7 +46,7 @@ export async function drag(page: Page, inbound: string, target: string): Promise
         () => false,
       );
     if (!accepted) {
-      await page.mouse.move(0, 0);
+      await grip(page, inbound).hover({ force: true });
     }
     await page.mouse.up();
     if (accepted) {
